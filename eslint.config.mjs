@@ -25,7 +25,7 @@ const allowed = {
   "commands/init": [...site, "commands/*$", "commands/trust"],
   // It restores a release's volumes, and writes its versions.
   "commands/rollback": [...site, "commands/*$", "commands/(engine|restore|update)"],
-  // It backs up the state after each run.
+  // It reports on the backup of the state after each run.
   "commands/engine": [...site, "commands/*$", "commands/backup"],
   "commands/(drill|maas|move)": [...site, "commands/*$", "commands/engine"],
   // It locks what is new, and tests new receivers of alerts.
@@ -37,6 +37,12 @@ const allowed = {
   "commands/recover": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
   "commands/*": [...site, "commands/*$"],
   "program/croft": ["commands/main"],
+  // It starts the backup of the state, which a command can make too.
+  "program/state-backup": [
+    ...site,
+    "program",
+    "commands/(backup/after-run|pulumi-cli|state-authentication)",
+  ],
   program: site,
   sdk: [...site, "program"],
   index: ["program", "components/datacentre"],

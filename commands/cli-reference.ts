@@ -11,6 +11,8 @@ export const environmentVariables = {
     "Path of the only key that Croft logs in to hosts with. A public key selects that key of the SSH agent. Without it, Croft uses [the keys that `ssh` would](security.md#ssh-keys).",
   CROFT_SSH_KEY_PASSPHRASE: "Passphrase of that key.",
   SSH_AUTH_SOCK: "Socket of the SSH agent, unless the SSH configuration has an `IdentityAgent`.",
+  CROFT_TAKE_OVER:
+    "The consent to [take hosts from another stack](operating.md#a-host-belongs-to-one-stack), as the refusal prints it.",
   CROFT_OVERLAY: "Path of a YAML file that is merged over the [inventory](inventory.md).",
   CROFT_MAAS_KEY: "API key of [MaaS](maas.md), in place of the secret `maasKey`.",
   CROFT_IPMI_PASSWORD: "In place of the secret `ipmiPassword`.",

@@ -5,14 +5,17 @@ import { withRenderedCharts } from "../components/releases";
 import { duration } from "../components/units";
 import { loadSite, type SiteFiles, textsOf } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
-import { readSite } from "../inventory/read";
+import { examine, readSite } from "../inventory/read";
 import type { Site } from "../inventory/site";
+import { siteWithoutHostKeys } from "../inventory/without-host-keys";
+import { accessOf } from "../provider/access";
 import type { Session } from "../provider/kind";
 import { HostSession } from "../provider/ssh/host-session";
 import { Pool } from "../provider/ssh/pool";
 import { Probes } from "../provider/ssh/probes";
 import { UsageError } from "./command-line";
 import type { CommandContext, Dialogue } from "./run";
+import { ownershipOf } from "./stack-state";
 
 /** What a command needs to work on the hosts of a stack. */
 export interface SiteContext extends Dialogue {
@@ -35,17 +38,44 @@ export const siteOfStack = (stack: string, context: CommandContext): Site =>
 export const siteBeforeLock = (stack: string, context: CommandContext): Site =>
   readSite(layers, { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" });
 
-/** Gives a command's work the stack's site, and connections to its hosts that end with it. */
+/** Likewise, and its host keys may be missing too. */
+export const unpreparedSite = (stack: string, context: CommandContext): Site =>
+  siteWithoutHostKeys(
+    examine(layers, { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" }),
+  );
+
+type SiteWork<Args> = (args: Args, context: CommandContext & SiteContext) => Promise<boolean>;
+
+/**
+ * Gives a command's work the stack's site, and connections to its hosts that end with it. It refuses if a host belongs to another
+ * stack, unless the work only reads.
+ */
 export function onSite<Args extends { readonly stack: string }>(
-  work: (args: Args, context: CommandContext & SiteContext) => Promise<boolean>,
+  work: SiteWork<Args>,
+  onlyReads: (args: Args) => boolean = () => false,
 ) {
   return async (args: Args, context: CommandContext): Promise<boolean> => {
     const site = siteOfStack(args.stack, context);
-    return withSession(context.env, (session) =>
-      work(args, { ...context, ...limitedQuestions(context), site, session }),
-    );
+    return withSession(context.env, async (session) => {
+      if (!onlyReads(args))
+        await ownershipOf(args.stack, context).requireAll(session, site.hosts.map(accessOf));
+      return work(args, { ...context, ...limitedQuestions(context), site, session });
+    });
   };
 }
+
+/** For a command that opens its own connections. @throws UsageError if a host belongs to another stack */
+export function requireOwnSite(stack: string, context: CommandContext): Promise<void> {
+  const { hosts } = unpreparedSite(stack, context);
+  const known = hosts.filter(({ hostKey }) => hostKey !== "").map(accessOf);
+  return withSession(context.env, (session) =>
+    ownershipOf(stack, context).requireAll(session, known),
+  );
+}
+
+/** `onSite` for work that changes no host. */
+export const readingSite = <Args extends { readonly stack: string }>(work: SiteWork<Args>) =>
+  onSite(work, () => true);
 
 /** Gives some work connections that end with it. @param progress takes the session's; by default nobody does */
 export async function withSession<T>(

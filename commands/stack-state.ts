@@ -1,69 +1,45 @@
 import { posix } from "node:path";
 import { folderAt } from "../components/backups";
 import type { DataPlaces } from "../components/releases";
-import {
-  configFileOf,
-  exportedPassphrase,
-  passphraseVariable,
-  pulumiOutput,
-  type Workspace,
-} from "./pulumi-cli";
-
-/** What commands read of a resource in Pulumi's state. */
-export interface StateResource {
-  readonly urn: string;
-  readonly type: string;
-  /** When a run last changed it. */
-  readonly modified?: string;
-  readonly inputs?: Readonly<Record<string, unknown>>;
-  readonly outputs?: Readonly<Record<string, unknown>>;
-}
+import { Ownership } from "../provider/ownership/ownership";
+import { emptyState, parseState, type StackState } from "../provider/stack-state";
+import { UsageError } from "./command-line";
+import { hasBackend, hasPulumi, pulumiOutput, runPulumi, type Workspace } from "./pulumi-cli";
 
 /** With encrypted secrets. @throws UsageError with Pulumi's message if there is no such stack */
 export const exportState = (stack: string, workspace: Workspace): Promise<string> =>
   pulumiOutput(stack, ["stack", "export"], workspace, { withoutSecrets: true });
 
-/** The stacks and passphrases with which this process has decrypted a state. That takes half a second each time. */
-const decrypted = new Set<string>();
-
-const keyOf = async (stack: string, workspace: Workspace) =>
-  JSON.stringify([
-    configFileOf(stack, workspace),
-    exportedPassphrase(workspace),
-    await passphraseVariable(stack, workspace),
-  ]);
-
-export async function noteDecrypted(stack: string, workspace: Workspace): Promise<void> {
-  decrypted.add(await keyOf(stack, workspace));
-}
-
 /** @throws UsageError with Pulumi's message */
-export async function exportWithSecrets(stack: string, workspace: Workspace): Promise<string> {
-  const state = await pulumiOutput(stack, ["stack", "export", "--show-secrets"], workspace);
-  await noteDecrypted(stack, workspace);
-  return state;
-}
+export const exportWithSecrets = (stack: string, workspace: Workspace): Promise<string> =>
+  pulumiOutput(stack, ["stack", "export", "--show-secrets"], workspace);
 
-export async function canDecrypt(stack: string, workspace: Workspace): Promise<boolean> {
-  if (decrypted.has(await keyOf(stack, workspace))) return true;
-  return exportWithSecrets(stack, workspace).then(
+export const canDecrypt = (stack: string, workspace: Workspace): Promise<boolean> =>
+  exportWithSecrets(stack, workspace).then(
     () => true,
     () => false,
   );
-}
 
 /** @param state as exported */
-export function resourcesIn(state: string): readonly StateResource[] {
-  const { deployment } = JSON.parse(state) as {
-    deployment: { resources?: StateResource[] | null };
-  };
-  return deployment.resources ?? [];
-}
+export const resourcesIn = (state: string) => parseState(state).resources;
 
-/** When the stack's last `up` began; "" if that `up` configured no backups. */
-export function lastUpOf(state: string): string {
-  const times = resourcesIn(state).map(({ inputs }) => String(inputs?.["lastUp"] ?? ""));
-  return times.sort().at(-1) ?? "";
+/** Which hosts a stack may change. One whose state is not on this workstation owns none. */
+export function ownershipOf(stack: string, workspace: Workspace): Ownership {
+  const read = async () => {
+    if (!hasPulumi(workspace.env) || !hasBackend(workspace)) return emptyState;
+    const options = { withoutSecrets: true } as const;
+    const { succeeded, stdout, stderr } = await runPulumi(
+      stack,
+      ["stack", "export"],
+      workspace,
+      options,
+    );
+    if (succeeded) return parseState(stdout);
+    if (stderr.includes("no stack named")) return emptyState;
+    throw new UsageError(stderr);
+  };
+  let state: Promise<StackState> | undefined;
+  return new Ownership(stack, () => (state ??= read()), workspace.env);
 }
 
 /** Where the releases had their data in the last run; undefined if none had any. */

@@ -45,7 +45,7 @@ import { Web } from "./web/web";
 /** What a site installs: the downloads of its hosts, and its charts. */
 export interface SiteArtifacts extends ArtifactSources {
   readonly charts: ChartFiles;
-  /** What is wrong with the project's charts and build contexts. */
+  /** What is wrong with the project's files: its charts, its build contexts and the stack's own. */
   readonly faults: readonly ComponentFault[];
 }
 
@@ -54,8 +54,6 @@ export interface DatacentreArgs {
   readonly site: Site;
   readonly artifacts: SiteArtifacts;
   readonly secrets: Secrets;
-  /** When this run began. @default absent: it is not recorded, and no preview warns that the state was not backed up after it */
-  readonly startedAt?: string;
 }
 
 /**
@@ -79,7 +77,7 @@ export class Datacentre extends pulumi.ComponentResource {
   private provider: Provider | undefined;
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
-    const { site, artifacts, secrets, startedAt } = args;
+    const { site, artifacts, secrets } = args;
     // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
       ...lockFaults(site, artifacts),
@@ -99,7 +97,7 @@ export class Datacentre extends pulumi.ComponentResource {
 
     const hosts: Record<string, ManagedHost> = {};
     for (const host of site.hosts)
-      hosts[host.name] = new ManagedHost(host.name, { site, host, secrets, startedAt }, within);
+      hosts[host.name] = new ManagedHost(host.name, { site, host, secrets }, within);
 
     const mesh = new Mesh("mesh", { site, hosts }, within);
     if (site.mesh.endpoint?.dynamicDns)
@@ -159,18 +157,7 @@ export class Datacentre extends pulumi.ComponentResource {
     // Before the releases, since an upgrade begins with a backup.
     const backups =
       site.backups &&
-      new Backups(
-        "backups",
-        {
-          site,
-          hosts,
-          mesh,
-          secrets,
-          startedAt: startedAt ?? "",
-          ...(storage && { storage }),
-        },
-        within,
-      );
+      new Backups("backups", { site, hosts, mesh, secrets, ...(storage && { storage }) }, within);
 
     const policies =
       kubernetes &&

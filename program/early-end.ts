@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 
 /** With this exit code, the engine assumes that the program has reported the failure itself. */
-const FAILED_AND_SAID_SO = 32;
+export const FAILED_AND_SAID_SO = 32;
 
 /**
  * Fails a run whose program ends while some of its resources are still waiting to be registered. If one of the

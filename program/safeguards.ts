@@ -13,9 +13,18 @@ export function applySafeguards(): void {
   dropDebugMessages();
   refuseEarlyEnd();
   refuseUnfinishedReplacement();
+  refuseSkippedCheckpoints();
 }
 
 function refuseUnfinishedReplacement(): void {
   const refusal = unfinishedReplacement(projectFolder(process.cwd()), pulumi.getStack());
   if (refusal && !process.env[replacingVariable]) throw new pulumi.RunError(refusal);
+}
+
+/** The hosts' owner and the backup of the state are read from what the engine has saved so far. */
+function refuseSkippedCheckpoints(): void {
+  if (/^(1|true)$/i.test(process.env["PULUMI_SKIP_CHECKPOINTS"] ?? ""))
+    throw new pulumi.RunError(
+      "Croft needs the state during a run, to claim the hosts and to back it up; unset PULUMI_SKIP_CHECKPOINTS",
+    );
 }

@@ -14,29 +14,31 @@ import { previewedInventory } from "../inventory/replacement";
 import type { Site } from "../inventory/site";
 import { preparedSite } from "./prepared-site";
 import { withProjectFiles } from "./project-files";
+import { stateKeyFaults } from "./state-backup";
 
 /**
- * Reads all that the `Datacentre` of the current stack depends on: the configuration, the inventory, the lock file, the charts, the
- * build contexts and the clock. It also prints the warnings about the site as a whole.
+ * Reads all that the `Datacentre` of the current stack depends on: the configuration, the inventory, the lock file, the charts
+ * and the build contexts. It also prints the warnings about the site as a whole.
  * @throws RunError with all faults at once
  */
-export function loadStack(): Required<DatacentreArgs> {
+export function loadStack(): DatacentreArgs {
   const project = projectFolder(process.cwd());
   const examination = examine(layers, textsOf(inventoryFiles()));
   for (const warning of examination.warnings) void pulumi.log.warn(renderFault(warning));
   const secrets = stackSecrets();
   const site = withRenderedCharts(preparedSite(examination, secrets), project);
 
-  const startedAt = new Date().toISOString();
+  const today = new Date().toISOString().slice(0, 10);
   for (const text of unprotectedWarnings(site)) void pulumi.log.warn(text);
-  for (const text of outOfSupport(site, startedAt.slice(0, 10))) void pulumi.log.warn(text);
+  for (const text of outOfSupport(site, today)) void pulumi.log.warn(text);
   for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
 
   const loaded = withProjectFiles(site, loadArtifacts(site), project);
+  const faults = [...loaded.artifacts.faults, ...stateKeyFaults(site)];
   // The program ends only when Node.js has nothing left to do, so the run waits for this. A unit test must not ask MaaS.
   if (site.maas !== undefined && pulumi.runtime.getStackResource() !== undefined)
     void warnOfMaas(site, secrets);
-  return { ...loaded, secrets, startedAt };
+  return { site: loaded.site, artifacts: { ...loaded.artifacts, faults }, secrets };
 }
 
 function inventoryFiles(): SiteFiles {

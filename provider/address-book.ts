@@ -52,6 +52,11 @@ export class AddressBook {
     return replaceAccess(value, adjusted);
   }
 
+  /** All hosts of the stack's inventory. */
+  async hosts(urn: string): Promise<HostAccess[]> {
+    return [...(await this.entryOf(urn)).book.values()];
+  }
+
   /** Whether the stack's inventory has a host of this name. */
   async has(urn: string, host: string): Promise<boolean> {
     return (await this.entryOf(urn)).book.has(host);
@@ -122,12 +127,12 @@ function isOff(access: HostAccess): Promise<boolean> {
   );
 }
 
-function stackOf(urn: string): string {
+export function stackOf(urn: string): string {
   return /^urn:pulumi:([^:]+)::/.exec(urn)?.[1] ?? "";
 }
 
 /** Replaces every access inside a value by the book's entry for that host. */
-function replaceAccess<T>(value: T, book: Book): T {
+export function replaceAccess<T>(value: T, book: Book): T {
   if (Array.isArray(value)) {
     return value.map((item: unknown) => replaceAccess(item, book)) as T;
   }

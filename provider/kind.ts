@@ -114,7 +114,7 @@ export interface Inspection {
 
 /**
  * One kind of resource. `I` is the shape of its inputs, plain values after the engine has resolved them. Only `refuse`,
- * `warn`, `read`, `create`, `update`, `saved` and `delete` contact hosts. Each must be idempotent, and `create` adopts what it finds,
+ * `warn`, `read`, `create`, `update` and `delete` contact hosts. Each must be idempotent, and `create` adopts what it finds,
  * because an engine that was killed may have lost the record of a finished step.
  */
 export interface Kind<I extends object> extends Describer<I> {
@@ -131,6 +131,8 @@ export interface Kind<I extends object> extends Describer<I> {
    * while the host is offline, and after a failed update. Not for secrets.
    */
   readonly entries?: keyof I;
+  /** True if it stands for its host, which is claimed for the stack when it is created, and released when it is deleted. */
+  readonly ownsHost?: true;
   /** True if its read only looks for faults, and so succeeds on a fresh machine, where there is nothing to adopt. */
   readonly onlyChecks?: true;
   /** Pure. What is wrong with the inputs themselves. Defaults are not filled in here: the resource class does that. */
@@ -168,12 +170,6 @@ export interface Kind<I extends object> extends Describer<I> {
     news: I,
     changed: readonly (keyof I)[],
   ): Promise<Properties | void>;
-  /**
-   * Notes on the host that the state has these inputs now, with or without a step. It runs only if the program calls `reportSaved`,
-   * and never in a preview or for a resource that `--target` leaves out. An error is only a warning.
-   * @param olds the state's inputs before; empty for a new resource
-   */
-  saved?(session: Session, olds: Partial<I>, news: I): Promise<void>;
   /** Deletes the object; must succeed if it is already gone. */
   delete(session: Session, inputs: I): Promise<void>;
 }

@@ -1,10 +1,13 @@
-import { accessesIn, AddressBook } from "./address-book";
+import type { HostAccess } from "./access";
+import { accessesIn, AddressBook, stackOf } from "./address-book";
 import type { OperationCall } from "./grpc/handlers";
 import type { Properties } from "./kind";
+import { Ownership } from "./ownership/ownership";
 import { HostSession } from "./ssh/host-session";
 import { Outages } from "./ssh/outages";
 import { Pool } from "./ssh/pool";
 import { Probes } from "./ssh/probes";
+import { savedState } from "./stack-state";
 import { trace } from "./trace";
 
 type Change = "create" | "update" | "delete";
@@ -13,6 +16,8 @@ type Change = "create" | "update" | "delete";
 export class Operations {
   private readonly probes: Probes;
   private readonly outages: Outages;
+  /** The engine starts a provider for one stack. */
+  private ownership: Ownership | undefined;
 
   constructor(
     private readonly pool = new Pool(),
@@ -41,15 +46,17 @@ export class Operations {
     return this.perform(call, operation, inputs, true, work);
   }
 
-  /** For bookkeeping outside any step, which has no row to report on and must not hold up the run. */
-  unattended<T>(work: (session: HostSession) => Promise<T>): Promise<T> {
-    const signal = AbortSignal.timeout(60_000);
-    return work(
-      new HostSession(this.pool, this.probes, {
-        waitForHost: false,
-        signal,
-        progress: () => undefined,
-      }),
+  /** Which hosts the stack of a resource may change. Every session asks it. */
+  ownershipOf(urn: string): Ownership {
+    const stack = stackOf(urn);
+    return (this.ownership ??= new Ownership(stack, () => savedState(stack)));
+  }
+
+  /** Waits briefly for a host that is still starting, as the step that follows would. @throws UsageError if one is another stack's */
+  requireOwn(urn: string, accesses: readonly HostAccess[]): Promise<void> {
+    return this.ownershipOf(urn).requireAll(
+      { probe: (access, script) => this.probes.ask(access, script, true) },
+      accesses,
     );
   }
 
@@ -70,6 +77,8 @@ export class Operations {
     try {
       const session = new HostSession(this.pool, this.probes, {
         waitForHost,
+        admit: (reader, access) =>
+          this.ownershipOf(call.urn).admit(reader, access, operation === "delete"),
         signal: signalOf(call),
         progress: (text: string, level?: "warning") =>
           level ? call.log(level, text) : call.progress(text),

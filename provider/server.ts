@@ -9,7 +9,7 @@ import { Operations } from "./operations";
 
 /**
  * The provider as the engine sees it: finds the kind of a resource and does what all kinds have in common. Check and Diff
- * run one at a time and contact no host, except for an inspection and a Diff after an unfinished run. Read returns live inputs, so that
+ * run one at a time and contact no host, except for the hosts' owner, an inspection and a Diff after an unfinished run. Read returns live inputs, so that
  * drift is an ordinary difference; every answer asks the engine to read again before the next preview or update.
  */
 export function croftHandlers(
@@ -19,24 +19,15 @@ export function croftHandlers(
 ): ResourceHandlers {
   const run = new Run(kinds, operations, book);
   return {
-    check: (call) => check(run, call),
+    async check(call) {
+      await run.requireOwnHosts(call.urn);
+      return check(run, call);
+    },
     diff: (call) => diff(run, call),
     read: (call) => read(run, call),
     create: (call) => create(run, call),
     update: (call) => update(run, call),
     delete: (call) => remove(run, call),
-
-    /** The provider's only function, which `reportSaved` calls. */
-    async invoke({ args }) {
-      const work = run.whenSaved.get(String(args["urn"]));
-      try {
-        if (work !== undefined) await operations.unattended(work);
-        return {};
-      } catch (error) {
-        return { result: { warning: (error as Error).message } };
-      }
-    },
-
     close: () => operations.close(),
   };
 }

@@ -3,6 +3,7 @@ import { Datacentre as DatacentreComponent } from "../components/datacentre";
 import { applySafeguards } from "../program/safeguards";
 import { usePlainStacks } from "../program/sdk-patches";
 import { loadStack } from "../program/stack";
+import { backUpAfterRun } from "../program/state-backup";
 import { byName, connectionOf } from "./lookup";
 import type { Datacentre } from "./types";
 
@@ -11,6 +12,7 @@ export type { Connection, Datacentre, Host, Release, Site } from "./types";
 
 /**
  * Reads the stack's inventory, lock file and secrets, and declares all resources of the site. Call it once in a program.
+ * When an update has ended, it backs up the state and the project.
  *
  * It also turns off `pulumi.log.debug`, because Pulumi's own debug messages would have the site's keys in plain text.
  *
@@ -50,7 +52,9 @@ function declareSite() {
   try {
     applySafeguards();
     const args = loadStack();
-    return { site: args.site, component: new DatacentreComponent(args.site.name, args) };
+    const component = new DatacentreComponent(args.site.name, args);
+    backUpAfterRun(args.site);
+    return { site: args.site, component };
   } finally {
     restoreStacks();
   }

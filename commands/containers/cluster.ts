@@ -2,11 +2,12 @@ import { nodeConstants } from "../../components/kubernetes";
 import { controlPlane } from "../../components/lifecycle/data";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
-import { accessOf } from "../../provider/access";
+import { accessOf, type HostAccess } from "../../provider/access";
 import { quote, shellScripts } from "../../provider/shell-file";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { withSession } from "../site";
+import { ownershipOf } from "../stack-state";
 import { attach, hasTerminal } from "./attach";
 import { type Container, parseContainers } from "./list";
 
@@ -36,16 +37,23 @@ interface Usage {
 
 /** @throws UsageError if there is no cluster */
 export function withCluster<T>(
+  stack: string,
   site: Site,
-  { env, say }: CommandContext,
+  context: CommandContext,
   work: (cluster: ClusterShell) => Promise<T>,
 ): Promise<T> {
+  const { env, say } = context;
   return withSession(env, async (session, pool) => {
     const access = await controlPlane({ site, session, say });
     if (access === undefined)
       throw new UsageError(
         `${site.name} has no cluster yet; ${site.kubernetes ? "" : "add a `kubernetes` section, and "}run \`${command("up")}\``,
       );
+    /** What the user runs there may write. */
+    const attachTo = async (host: HostAccess, text: string) => {
+      await ownershipOf(stack, context).requireAll(session, [host]);
+      return attach(pool, host, text);
+    };
     return work({
       async containers() {
         const { facts, stderr } = await session.probe(access, { text: script("list_workloads") });
@@ -70,13 +78,13 @@ export function withCluster<T>(
           ),
         );
       },
-      kubectl: (args) => attach(pool, access, call("own_kubectl", args)),
+      kubectl: (args) => attachTo(access, call("own_kubectl", args)),
       exec({ host, id }, args) {
         const node = site.hosts.find(({ name }) => name === host);
         if (node === undefined)
           throw new UsageError(`it runs on ${host}, which is not in the inventory`);
         const options = hasTerminal() ? ["--tty", "--env", "TERM=xterm"] : [];
-        return attach(pool, accessOf(node), call("exec_in_container", [...options, id!, ...args]));
+        return attachTo(accessOf(node), call("exec_in_container", [...options, id!, ...args]));
       },
     });
   });

@@ -34,7 +34,9 @@ File names and forwarded ports are those of that host, so pass a file like this:
     return { stack: parseStackLine(own, {}).stack, passed };
   },
   work: ({ stack, passed }, context) =>
-    withCluster(siteBeforeLock(stack, context), context, (cluster) => cluster.kubectl(passed)),
+    withCluster(stack, siteBeforeLock(stack, context), context, (cluster) =>
+      cluster.kubectl(passed),
+    ),
 };
 
 /**
@@ -84,7 +86,7 @@ and pipes carry binary data in both directions. Without CONTAINER, it takes the 
   work({ stack, target, passed }, context) {
     const site = siteBeforeLock(stack, context);
     releaseNamed(site, target.split("/")[0]!);
-    return withCluster(site, context, async (cluster) =>
+    return withCluster(stack, site, context, async (cluster) =>
       cluster.exec(chooseContainer(target, await cluster.containers()), passed),
     );
   },

@@ -34,7 +34,7 @@ that the kubelet has last measured. For a release that is not ready, it adds the
     const site = siteBeforeLock(stack, context);
     const wanted =
       releases.length > 0 ? releases.map((name) => releaseNamed(site, name)) : site.releases;
-    const containers = await withCluster(site, context, async (cluster) => {
+    const containers = await withCluster(stack, site, context, async (cluster) => {
       const found = (await cluster.containers()).filter((one) =>
         wanted.some(({ name }) => name === one.release),
       );

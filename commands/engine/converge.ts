@@ -1,12 +1,12 @@
 /** The only place where commands run `pulumi up`. */
 import { setTimeout as pause } from "node:timers/promises";
 import { command } from "../../inventory/suggest";
-import { prepareSigning, readStack } from "../backup/stack";
-import { backUpState, connectToStateHost } from "../backup/state";
+import { withReport } from "../backup/report";
+import { readStack } from "../backup/stack";
+import { backUpState } from "../backup/state";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { onSite } from "../site";
-import { exportState, lastUpOf, noteDecrypted } from "../stack-state";
 import { apiOutage } from "./api";
 import { attachedPulumi, briefPulumi, quietPulumi, showErrors } from "./pulumi";
 import { type Scope, selectorsOf } from "./selectors";
@@ -21,8 +21,6 @@ export interface Run {
   readonly display?: keyof typeof displays;
   /** Whether only Helm releases can have edits. They fail by themselves in a run without the API. @default false */
   readonly isOnlyHelm?: boolean;
-  /** As just exported. @default it is exported again */
-  readonly state?: string;
   /** Further options of Pulumi. @default none */
   readonly options?: readonly string[];
   /** Pulumi's own preview and question, or a function that replaces them. @default absent: the user has agreed already */
@@ -45,24 +43,14 @@ const locked = /the stack is currently locked|Another update is currently in pro
 /** A `pulumi up` that has just freed a release's Lease, or that has met this command's, ends soon. */
 const lockedSeconds = 60;
 
-/**
- * Runs `pulumi up`, and once more if that has brought back the Kubernetes API. Then it backs up the state and the project, also
- * after a failure.
- */
+/** Runs `pulumi up`, and once more if that has brought back the Kubernetes API. Each run backs up the state and the project. */
 export async function converge(run: Run, context: CommandContext): Promise<Outcome> {
-  const { stack, scope } = run;
-  const before = run.state ?? (await exportState(stack, context));
-  await prepareSigning(stack, context);
-  let result: Result;
-  try {
-    result = await (scope === "hosts" || run.isOnlyHelm ? update : updateWithApi)(run, context);
-  } catch (error) {
-    await saveFailed(stack, before, context);
-    throw error;
-  }
-  if (result.succeeded) await noteDecrypted(stack, context);
-  const saving = result.succeeded ? saveState(stack, context) : saveFailed(stack, before, context);
-  return { succeeded: result.succeeded, output: result.output, isBackedUp: await saving };
+  const apply = run.scope === "hosts" || run.isOnlyHelm ? update : updateWithApi;
+  const [{ succeeded, output }, { isBackedUp, lines }] = await withReport(context, (reporting) =>
+    apply(run, reporting),
+  );
+  for (const line of lines) context.say(line);
+  return { succeeded, output, isBackedUp };
 }
 
 /**
@@ -71,7 +59,9 @@ export async function converge(run: Run, context: CommandContext): Promise<Outco
  */
 export async function requireUnlocked(stack: string, context: CommandContext): Promise<void> {
   const nothing = { targets: ["**:Nothing::*"] };
-  const { succeeded, output } = await update({ stack, scope: nothing }, context);
+  const [{ succeeded, output }] = await withReport(context, (reporting) =>
+    update({ stack, scope: nothing }, reporting),
+  );
   if (!succeeded)
     throw new UsageError(`${output}\nNothing was stopped, since \`pulumi up\` would fail.`);
 }
@@ -136,31 +126,18 @@ async function updateWithApi(run: Run, context: CommandContext): Promise<Result>
   return { ...first, succeeded: false };
 }
 
-/** @param failedAfter as for `backUpState` */
 const backUp = onSite(
-  async ({ stack, failedAfter }: { stack: string; failedAfter?: string }, context) => {
-    if (context.site.backups === undefined) return true;
-    const [read] = await Promise.all([readStack(stack, context), connectToStateHost(context)]);
-    return backUpState(read, context, failedAfter);
-  },
+  async ({ stack }: { stack: string }, context) =>
+    context.site.backups === undefined || backUpState(await readStack(stack, context), context),
 );
 
-/** Backs up the state and the project, and reports a failure. @returns false after one */
+/** Backs up the state and the project outside a run, and reports a failure. @returns false after one */
 export function saveState(stack: string, context: CommandContext): Promise<boolean> {
   return backUp({ stack }, context).catch(({ message }: Error) => {
     const again = command("backup", `state --stack ${stack}`);
     context.say(
       `The changes are applied, but the state is not backed up: ${message}\nRemove the cause, and run \`${again}\`.`,
     );
-    return false;
-  });
-}
-
-/** @param before the state that the run began with */
-async function saveFailed(stack: string, before: string, context: CommandContext) {
-  if ((await exportState(stack, context)) === before) return true;
-  return backUp({ stack, failedAfter: lastUpOf(before) }, context).catch(({ message }: Error) => {
-    context.say(`The state of this failed run is not backed up: ${message}`);
     return false;
   });
 }

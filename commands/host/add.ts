@@ -43,7 +43,8 @@ export async function addHost(
         `\`${command("host", `replace ${taken.name} ${machine.user ?? taken.user}@${machine.address}`)}\``,
     );
   const roles = machine.roles.length === 0 && kubernetes ? ["worker"] : machine.roles;
-  const [prepared] = (await prepareMachines([{ ...machine, roles }], hosts, yes, context)) ?? [];
+  const [prepared] =
+    (await prepareMachines([{ ...machine, roles }], hosts, { stack, yes }, context)) ?? [];
   if (prepared === undefined) return false;
   const entries = { [prepared.name]: newEntry(prepared, dataOf(stack, context)) };
   say(`\n${stringify({ hosts: entries }, { lineWidth: 0 })}`);

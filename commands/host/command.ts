@@ -9,7 +9,7 @@ import {
 } from "../command-line";
 import { form, parseMachine } from "../init/arguments";
 import type { Command } from "../run";
-import { onSite } from "../site";
+import { onSite, requireOwnSite } from "../site";
 import { type AbortArgs, abortReplacement } from "./abort";
 import { type AddArgs, addHost } from "./add";
 import type { ReplaceArgs } from "./propose";
@@ -70,10 +70,11 @@ export function parseHost(line: readonly string[]): AddArgs | ReplaceArgs | Abor
 export const hostCommand: Command<AddArgs | ReplaceArgs | AbortArgs> = {
   usage,
   parse: parseHost,
-  work(args, context) {
+  async work(args, context) {
     // As under the engine: paths of the lock file and of charts are relative to the project.
     process.chdir(context.project);
     if ("abort" in args) return onSite(abortReplacement)(args, context);
+    await requireOwnSite(args.stack, context);
     return "machines" in args ? replaceHosts(args, context) : addHost(args, context);
   },
 };

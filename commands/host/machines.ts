@@ -11,7 +11,7 @@ import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import type { Machine } from "../init/arguments";
 import type { NewHost } from "../init/files";
-import { inspect, type Inspected } from "../init/inspect";
+import { inspect, type Inspected, refuseForeign } from "../init/inspect";
 import { roleFaults } from "../init/fit";
 import { prepare } from "../init/prepare";
 import { completed, survey } from "../init/survey";
@@ -64,7 +64,7 @@ export interface Prepared extends NewHost {
 export async function prepareMachines(
   machines: readonly Machine[],
   others: readonly Host[],
-  yes: boolean,
+  { stack, yes }: { readonly stack: string; readonly yes: boolean },
   context: CommandContext,
 ): Promise<Prepared[] | undefined> {
   const known = others.map(accessOf).map((access) => ({ access, given: access }));
@@ -74,6 +74,7 @@ export async function prepareMachines(
       context.say(`Inspecting ${machine.address}.`);
       inspected.push(await inspect(machine, [...known, ...inspected], pool, context));
     }
+    await refuseForeign(stack, inspected, context);
     const faults = roleFaults(inspected);
     if (faults.length > 0) throw new UsageError(faults.join("\n"));
     return prepare(inspected, yes, pool, context);

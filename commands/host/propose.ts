@@ -82,7 +82,7 @@ export async function propose(
     );
 
   const given = args.machines.map((machine, at) => ({ ...machine, roles: formers[at]!.roles }));
-  const machines = await prepareMachines(given, others, yes, context);
+  const machines = await prepareMachines(given, others, args, context);
   if (machines === undefined) return undefined;
   // As after `trust --replace`, or if only a data disk is new.
   const isSame = (at: number) => formers[at]!.hostKey.startsWith(machines[at]!.hostKey!);

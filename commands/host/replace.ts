@@ -7,6 +7,8 @@ import {
   unfinishedReplacement,
 } from "../../inventory/replacement";
 import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { releaseHost } from "../../provider/ownership/record";
 import { pollUntil } from "../../provider/poll";
 import { UsageError } from "../command-line";
 import { converge, saveState } from "../engine/converge";
@@ -141,12 +143,16 @@ async function takeOver(journal: Journal, stack: string, context: CommandContext
     const transfers = transfersOf(site, [name], await exportState(stack, context));
     journal.write(await giveUpFormer(name, journal.read(), transfers, { ...context, site }));
   }
-  await withSession(context.env, (session, pool) => {
+  await withSession(context.env, async (session, pool) => {
     const { hosts } = siteWith(entries, stack, context);
-    return handOver(
+    await handOver(
       journal,
       stepsOf(journal.read(), stack, hosts, pool, { ...context, site, session }),
     );
+    // One that has gone off since its last copy keeps its record, like a dead one.
+    const retired = formers.filter(({ name }) => journal.read().running.includes(name));
+    for (const former of await answeringAmong(retired, context.env))
+      await releaseHost(session, accessOf(former));
   });
   journal.write({ setUpAt: Math.floor(Date.now() / 1000) });
   writeEntries(entries, stack, context);

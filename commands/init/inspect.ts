@@ -2,11 +2,13 @@ import { lookup } from "node:dns/promises";
 import { userInfo } from "node:os";
 import { isLoopback, isPublic, parseAddress } from "../../inventory/network";
 import type { HostAccess } from "../../provider/access";
+import { parseRecord } from "../../provider/ownership/record";
 import { sshConfigOf } from "../../provider/ssh/config";
 import { CredentialsError, UnreachableError } from "../../provider/ssh/errors";
 import type { Pool } from "../../provider/ssh/pool";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
+import { ownershipOf } from "../stack-state";
 import type { Machine } from "./arguments";
 import type { NewHost } from "./files";
 import { confirmedHostKey } from "./host-key";
@@ -94,6 +96,20 @@ export async function inspectAt(
     ssh.close();
     throw error;
   }
+}
+
+/** Before the machines are prepared. @throws UsageError if one belongs to another stack */
+export function refuseForeign(
+  stack: string,
+  machines: readonly Inspected[],
+  context: CommandContext,
+): Promise<void> {
+  return ownershipOf(stack, context).refuseForeign(
+    machines.map(({ access, facts }) => ({
+      access,
+      record: parseRecord(facts.record ?? "", facts.setUp !== undefined),
+    })),
+  );
 }
 
 /** DNS records need an IP address, and one that the other hosts reach too. */

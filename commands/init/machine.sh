@@ -1,5 +1,6 @@
 . ../../components/host/capacity.sh
 . ../../components/host/memory-cgroup.sh
+. ../../provider/ownership/record.sh
 
 # What any user can read, as lines of "@NAME VALUE". Start-up files of the login shell may print other lines.
 inspect() {
@@ -12,6 +13,8 @@ inspect() {
   # An eMMC has the same device name, and the type MMC.
   if grep -qsx SD "/sys/block/$(disks_of /var/lib | head -n 1)/device/type"; then echo "@sdCard yes"; fi
   if is_cluster_node; then echo "@node yes"; fi
+  echo "@record $(print_record | head -n 1)"
+  if is_set_up; then echo "@setUp yes"; fi
   if [ "$(id -un)" = root ]; then echo "@root already"
   elif ! command -v sudo >/dev/null; then echo "@root su"
   elif sudo -k -n sh -c true 2>/dev/null; then echo "@root free"

@@ -18,6 +18,9 @@ export interface Facts {
   readonly sdCard?: string;
   /** Present on a node of a cluster. */
   readonly node?: string;
+  /** For `parseRecord`. */
+  readonly record?: string;
+  readonly setUp?: string;
   /** How the user becomes root. "free" is sudo without a password. */
   readonly root: "already" | "free" | "sudo" | "su";
   readonly withoutSudo?: string;

@@ -1,3 +1,4 @@
+import { recordConstants } from "../../provider/ownership/record";
 import { shellScripts } from "../../provider/shell-file";
 
 /** What `init` writes on a machine. Of sudo's rules, the last one counts. */
@@ -7,4 +8,7 @@ export const machineFiles = {
   SLEEP_FILE: "/etc/systemd/sleep.conf.d/croft-lid.conf",
 };
 
-export const machineScript = shellScripts(__dirname, "machine.sh", machineFiles);
+export const machineScript = shellScripts(__dirname, "machine.sh", {
+  ...machineFiles,
+  ...recordConstants,
+});

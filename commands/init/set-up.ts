@@ -8,7 +8,7 @@ import type { InitArgs } from "./arguments";
 import { chooseBackups } from "./backups";
 import { chooseDomain, parseDomain } from "./domain";
 import { roleFaults } from "./fit";
-import { inspect, type Inspected } from "./inspect";
+import { inspect, type Inspected, refuseForeign } from "./inspect";
 import { acceptsCeph, chooseVirtualIp } from "./offers";
 import { prepare } from "./prepare";
 import {
@@ -47,6 +47,7 @@ export async function setUp(args: InitArgs, context: CommandContext): Promise<Ne
       context.say(`Inspecting ${machine.address}.`);
       inspected.push(await inspect(machine, inspected, before, context));
     }
+    await refuseForeign(args.site, inspected, context);
     // Only root can tell which disks are empty, so roles are validated later.
     validate({
       ...args,

@@ -4,7 +4,7 @@ import { accessOf } from "../../provider/access";
 import type { Reader } from "../../provider/kind";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
-import { onSite, type SiteContext } from "../site";
+import { readingSite, type SiteContext } from "../site";
 import { printable } from "../table";
 import type { LogLine } from "./formats";
 import { type Source, sourcesOf } from "./sources";
@@ -146,5 +146,5 @@ export const logsCommand: Command<LogsArgs> = {
   usage,
   unattended: true,
   parse: parseLogs,
-  work: onSite(printLogs),
+  work: readingSite(printLogs),
 };

@@ -8,7 +8,7 @@ import { parseStackLine, UsageError, yesOption } from "../command-line";
 import { passwordsOf } from "../device-passwords";
 import { converge } from "../engine/converge";
 import type { Command } from "../run";
-import { filesOf } from "../site";
+import { filesOf, requireOwnSite } from "../site";
 import { makeHostKey } from "./host-key";
 import { acts, maas, type MaasArgs } from "./maas";
 import { maasSiteOf } from "./site";
@@ -42,6 +42,7 @@ export const maasCommand: Command<MaasArgs> = {
     const { project } = context;
     const files = filesOf(stack, context);
     const site = maasSiteOf(textsOf(files));
+    if (args.act === "reset") await requireOwnSite(stack, context);
     return maas(args, {
       ...context,
       site,

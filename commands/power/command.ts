@@ -43,6 +43,8 @@ export function parsePower(line: readonly string[]): PowerArgs {
   return { act, stack, hosts, yes };
 }
 
+const onlyReads = ({ act }: PowerArgs) => act === "status";
+
 export const powerCommand: Command<PowerArgs> = {
   usage,
   parse: parsePower,
@@ -70,5 +72,5 @@ export const powerCommand: Command<PowerArgs> = {
         ),
       pause: (seconds) => sleep(seconds * 1000),
     });
-  }),
+  }, onlyReads),
 };

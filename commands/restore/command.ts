@@ -107,6 +107,10 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
   };
 }
 
+/** A list, or the state, by which a stack becomes the owner again. */
+const onlyReads = ({ path, release, list, cluster, fetchCopy }: RestoreArgs) =>
+  list ?? (path === undefined && release === undefined && !cluster && !fetchCopy);
+
 export const restoreCommand: Command<RestoreArgs> = {
   usage,
   parse: parseRestore,
@@ -114,5 +118,5 @@ export const restoreCommand: Command<RestoreArgs> = {
     if (args.fetchCopy) return fetchCopy(args, context);
     if (args.host === "state" && args.path === undefined) return restoreState(args, context);
     return restore(args, args.fromCopy ? await withFetchedCopy(args.stack, context) : context);
-  }),
+  }, onlyReads),
 };

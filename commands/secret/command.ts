@@ -1,18 +1,14 @@
 import { isUtf8 } from "node:buffer";
 import { buffer } from "node:stream/consumers";
-import { layers } from "../../components/layers";
 import { passwordSetting } from "../../components/registries";
 import { generatedSecret, secretSettings, seedSetting } from "../../components/releases";
 import { userPasswordSetting } from "../../components/web";
-import { textsOf } from "../../inventory/load";
 import { readStackSecret } from "../pulumi-cli";
-import { examine } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";
-import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { filesOf } from "../site";
+import { unpreparedSite } from "../site";
 import { configKeyOf, readConfig, storeSecrets } from "../store-secrets";
 import { table } from "../table";
 import { ensurePulumi } from "../up/cli";
@@ -72,8 +68,7 @@ async function work({ stack, action, name }: SecretArgs, given: CommandContext):
   if (action === "set") await ensurePulumi(given);
   const context = action === "set" ? { ...given, env: await ensureStack(stack, given) } : given;
   // Locking a chart, and getting host keys from MaaS, may need the secret first.
-  const texts = { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" as const };
-  const declared = declaredIn(siteWithoutHostKeys(examine(layers, texts)));
+  const declared = declaredIn(unpreparedSite(stack, context));
   const config = await readConfig(stack, context);
   const stored = Object.keys(config).flatMap((key) =>
     config[key]!.secret ? key.replace(/^croft:/, "") : [],

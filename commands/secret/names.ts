@@ -6,6 +6,8 @@ export const stackSecrets = {
   bucketSecretKey: "The secret key that belongs to `bucketKeyId`. Keep a copy outside the site.",
   secretSeed:
     "The seed of all [`generated` secrets](applications.md#secrets) of releases. Never change it.",
+  stateKey:
+    "Authenticates the [backups of the state](operating.md#the-state) after a `pulumi up` at whose prompt the passphrase was typed.",
   "RELEASE.NAME": "The value of a release's [`given` secret](applications.md#secrets).",
   "registryPassword.HOST":
     "Password or access token of a [private registry](applications.md#private-registries).",

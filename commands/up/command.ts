@@ -57,7 +57,7 @@ async function prepare(args: UpArgs, given: CommandContext) {
   const { context, notes, state } = await prepareWorkstation(args, given);
   const showNotes = () => notes.forEach((note) => context.say(note));
   if (releases.length === 0)
-    return { context, state, scope: "site" as Scope, isSelfContained: false, conclude: showNotes };
+    return { context, scope: "site" as Scope, isSelfContained: false, conclude: showNotes };
   const site = siteOfStack(stack, context);
   const { targets, isSelfContained } = planPartialRun(args, site, state);
   const env = { ...context.env, [namedReleasesVariable]: releases.join(" ") };
@@ -65,7 +65,7 @@ async function prepare(args: UpArgs, given: CommandContext) {
     showNotes();
     context.say(prerequisiteAdvice(args, site, output) ?? uncheckedNote(args));
   };
-  return { context: { ...context, env }, state, scope: { targets }, isSelfContained, conclude };
+  return { context: { ...context, env }, scope: { targets }, isSelfContained, conclude };
 }
 
 export const previewCommand: Command<UpArgs> = {
@@ -118,7 +118,7 @@ ${preparation}
 ${fullUsage}`,
   parse: (line) => parse(line, yesOption),
   async work(args, given) {
-    const { context, state, scope, isSelfContained, conclude } = await prepare(args, given);
+    const { context, scope, isSelfContained, conclude } = await prepare(args, given);
     const { stack, options, summary } = args;
     const isAgreed = options.includes("--yes");
     let previewOutput = "";
@@ -132,7 +132,7 @@ ${fullUsage}`,
       ? ({ confirmation: confirm, display: "steps" } as const)
       : ({ confirmation: "pulumi", display: "full" } as const);
     const run = await converge(
-      { stack, scope, state, isOnlyHelm: isSelfContained, options, ...output },
+      { stack, scope, isOnlyHelm: isSelfContained, options, ...output },
       context,
     );
     // The run's output has pushed the notes off the screen.

@@ -1,4 +1,6 @@
+import { isPassphraseExported } from "../pulumi-cli";
 import type { CommandContext } from "../run";
+import { withSession } from "../site";
 import { ensurePulumi } from "./cli";
 import { lockedSite } from "./lock";
 import { ensureSecrets } from "./secrets";
@@ -16,7 +18,10 @@ export async function prepareWorkstation(
   const context = { ...given, env: opened.env };
   const site = await lockedSite(stack, context);
   const isWatched = context.ask !== undefined && process.stdout.isTTY && !options.includes("--yes");
-  const notes = await ensureSecrets(stack, site, isWatched, context, opened);
+  const operator = { isWatched, isPassphraseTyped: !isPassphraseExported(given.env) };
+  const notes = await withSession(context.env, (session) =>
+    ensureSecrets(stack, site, operator, { ...context, session }, opened),
+  );
   for (const note of notes) context.say(note);
   return { context, notes, state: opened.state };
 }

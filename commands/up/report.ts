@@ -1,6 +1,6 @@
 import { runningRoutes, webAppRoutes } from "../../components/web";
 import { testNewReceivers } from "../alert/command";
-import { onSite } from "../site";
+import { readingSite } from "../site";
 import { exportState } from "../stack-state";
 import { lastMile } from "./last-mile";
 
@@ -13,7 +13,7 @@ interface ReportArgs {
 }
 
 /** After a successful run: tests new receivers of alerts, and the start page or else the first web app from this workstation. */
-export const reportSite = onSite(
+export const reportSite = readingSite(
   async ({ stack, releases = [], summary = true }: ReportArgs, context) => {
     const isWhole = releases.length === 0;
     if (isWhole)

@@ -4,13 +4,14 @@ import { secretSettings, seedSetting } from "../../components/releases";
 import { upsPasswordSetting } from "../../components/ups";
 import { missingDnsVariables } from "../../components/web";
 import type { Site } from "../../inventory/site";
-import { UsageError } from "../command-line";
+import type { Reader } from "../../provider/kind";
+import { hasPassphrase } from "../pulumi-cli";
 import type { CommandContext } from "../run";
+import { stateKeyPrefix, stateKeySetting } from "../state-authentication";
 import { storeSecrets } from "../store-secrets";
+import { backupSetting, refuseLostSecrets } from "./lost-secrets";
 import { renderRecoveryNote } from "./render";
 import { readContents, type StackContents } from "./stack";
-
-const backupSetting = "backupPassphrase";
 
 /** The stack secrets that a site needs, and that may have any value. */
 export function generableSecrets({ backups, releases, monitoring, ups }: Site): string[] {
@@ -40,28 +41,36 @@ function questionsFor(site: Site, keys: readonly string[]): [name: string, quest
   ];
 }
 
+/** Who runs the command. */
+interface Operator {
+  /** Whether the output goes to a person, and not to a log. */
+  readonly isWatched: boolean;
+  /** Then it will be typed at Pulumi's own prompt too, and plain `pulumi up` needs the state key. */
+  readonly isPassphraseTyped: boolean;
+}
+
+const generate = (name: string) =>
+  (name === stateKeySetting ? stateKeyPrefix : "") + randomBytes(16).toString("hex");
+
 /**
  * Generates those that the stack lacks, and asks for those of the alerts' receivers and of the DNS provider.
- * @param isWatched whether the output goes to a person, and not to a log
  * @returns what the user has to write down
- * @throws UsageError if existing backups have another passphrase
+ * @throws UsageError if one is lost that data depend on
  */
 export async function ensureSecrets(
   stack: string,
   site: Site,
-  isWatched: boolean,
-  context: CommandContext,
+  { isWatched, isPassphraseTyped }: Operator,
+  context: CommandContext & { readonly session: Reader },
   contents?: StackContents,
 ): Promise<string[]> {
   const { config, state } = contents ?? (await readContents(stack, context));
-  const missing = generableSecrets(site).filter((name) => !(`croft:${name}` in config));
+  const needsStateKey = site.backups && isPassphraseTyped && hasPassphrase(stack, context);
+  const needed = [...generableSecrets(site), ...(needsStateKey ? [stateKeySetting] : [])];
+  const missing = needed.filter((name) => !(`croft:${name}` in config));
   const isFirst = site.backups !== undefined && !state.includes(':HostBackup"');
-  if (missing.includes(backupSetting) && !isFirst)
-    throw new UsageError(
-      `the site has backups, but Pulumi.${stack}.yaml has lost their passphrase; bring back that file, or run ` +
-        `\`npx croft secret set ${backupSetting}\` with the one that you wrote down`,
-    );
-  const secrets = new Map(missing.map((name) => [name, randomBytes(16).toString("hex")]));
+  await refuseLostSecrets(stack, site, missing, state, context.session);
+  const secrets = new Map(missing.map((name) => [name, generate(name)]));
   for (const [name, question] of isWatched ? questionsFor(site, Object.keys(config)) : []) {
     const answer = await context.askSecretly?.(question);
     if (answer) secrets.set(name, answer);

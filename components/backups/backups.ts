@@ -27,7 +27,7 @@ import {
   sshKey,
   unit,
 } from "./live/places";
-import { type HostBackupPlan, passphraseSetting, planBackups, stateBackupPlan } from "./plan";
+import { type HostBackupPlan, passphraseSetting, planBackups } from "./plan";
 import { type CopyPlan, planCopy } from "./plan-copy";
 import { planReleaseBackups } from "./plan-releases";
 import {
@@ -54,8 +54,6 @@ export interface BackupsArgs {
   readonly storage?: CephStorage;
   /** Must have passed `passphraseFaults` and `bucketKeyFaults`. */
   readonly secrets: Secrets;
-  /** When this run began. */
-  readonly startedAt: string;
 }
 
 /**
@@ -124,7 +122,6 @@ export class Backups extends pulumi.ComponentResource {
           ...("folder" in to && to.host !== undefined && { server: to.host }),
           ...(server && { reserve: true }),
           passphrase: pulumi.secret(args.secrets.get(passphraseSetting)!),
-          lastUp: plan === stateBackupPlan(plans) ? args.startedAt : "",
           cacheVersion: plan.readsCephfs ? cephfsCacheVersion : 0,
         },
         {

@@ -1,6 +1,7 @@
 import { type Host, mountingHosts, type Site, withRole } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import type { ComponentFault } from "../refuse";
+import { lastingSecretAdvice } from "../secrets";
 import { sharedFilesOf } from "../shared-files";
 import { alias, home } from "./live/places";
 import type { Backups, OwnFolder, Target } from "./schema";
@@ -156,7 +157,6 @@ export const passphraseSetting = "backupPassphrase";
 /** @param known whether the stack's configuration has a passphrase */
 export function passphraseFaults({ backups }: Site, known: boolean): ComponentFault[] {
   if (backups === undefined || known) return [];
-  const reason =
-    "there is no passphrase to encrypt them with; run `npx croft secret set backupPassphrase`, and keep a copy of it outside this site";
+  const reason = `there is no passphrase to encrypt them with; ${lastingSecretAdvice(passphraseSetting)}, and keep a copy of it outside this site`;
   return [{ path: "backups", reason }];
 }

@@ -6,7 +6,6 @@ import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
-import { reportSaved } from "../../provider/saved";
 import { sha256 } from "../../provider/text";
 import { layers } from "../layers";
 import { switchingOf } from "../power/switching";
@@ -27,8 +26,6 @@ export interface ManagedHostArgs {
   readonly host: Host;
   /** They may have the password of its power switch. @default none */
   readonly secrets?: Secrets;
-  /** When this run began. @default absent: it is not recorded */
-  readonly startedAt?: string | undefined;
 }
 
 /**
@@ -55,10 +52,8 @@ export class ManagedHost extends pulumi.ComponentResource {
     this.host = args.host;
     this.access = accessOf(args.host);
     const { access } = this;
-    const { site, host, startedAt } = args;
+    const { site, host } = args;
     const plan = planHost(layers, site, host);
-    const releases = site.releases.map((release) => release.name);
-    const run = plan.recordsRuns && startedAt !== undefined && { startedAt, releases };
 
     const machine = new Machine(
       name,
@@ -71,11 +66,9 @@ export class ManagedHost extends pulumi.ComponentResource {
         demand: plan.demand,
         power: host.state === "stopped" ? "off" : "on",
         switching: switchingOf(site, host, args.secrets ?? new Map()),
-        run,
       },
       { parent: this },
     );
-    if (run) reportSaved(machine);
     this.memoryMiB = machine.memoryMiB;
     // Change nothing on a machine that is not the intended one or cannot carry its roles.
     const onMachine = { parent: this, dependsOn: [machine] };

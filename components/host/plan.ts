@@ -21,8 +21,6 @@ export interface HostPlan {
   readonly demand: Demand;
   /** Whether pods run here, which requires routing between interfaces and no swap. */
   readonly clusterNode: boolean;
-  /** Whether it keeps the record of the last run. Each such host costs every `up` a write of the state. */
-  readonly recordsRuns: boolean;
   /** Kernel modules, sorted. */
   readonly modules: readonly string[];
   readonly parameters: Readonly<Record<string, string>>;
@@ -55,7 +53,6 @@ export function planHost(layers: readonly Layer[], site: Site, host: Host): Host
       freeGiB: shares.reduce((sum, { freeGiB = 0 }) => sum + freeGiB, 0),
     },
     clusterNode: isNode(host),
-    recordsRuns: site.kubernetes === undefined || host.roles.includes("control-plane"),
     modules: sorted(shares.flatMap(({ modules = [] }) => modules)),
     parameters: Object.assign({}, ...shares.map(({ parameters }) => parameters)),
     names: planNames(site, host),

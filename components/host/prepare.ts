@@ -1,3 +1,4 @@
+import { setUpMark } from "../../provider/ownership/record";
 import type { PreparationOf } from "../layer";
 import { renderChrony } from "./render";
 import { wakingFiles } from "./wake-on-lan";
@@ -9,7 +10,7 @@ import { wakingFiles } from "./wake-on-lan";
  * @see needrestart.conf, $nrconf{override_rc}
  */
 const undisturbed = {
-  "/etc/needrestart/conf.d/50-croft.conf": "$nrconf{override_rc}{qr(^croft-)} = 0;\n",
+  [setUpMark]: "$nrconf{override_rc}{qr(^croft-)} = 0;\n",
 };
 
 /** What every host has, whatever runs on it. */

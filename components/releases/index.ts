@@ -22,7 +22,14 @@ export { imageFaults, imageWarnings } from "./containers/images";
 export { type ScheduledJob, scheduledJobs } from "./containers/jobs";
 export { graceSeconds, nextRun } from "./containers/schedule";
 export { planAwaitedFolders, writablePaths } from "./data/host-folders";
-export { claimMounts, containerKey, type DataVolumes, storedMounts } from "./data/mounts";
+export {
+  claimMounts,
+  containerKey,
+  type DataVolumes,
+  generatedSecretsOf,
+  planDataUsers,
+  storedMounts,
+} from "./data/mounts";
 export { planDataPlaces } from "./data/places";
 export { type DataPlaces, dataRefusals } from "./data/refusals";
 export { arrivals } from "./data/relocations";

@@ -14,6 +14,7 @@ export {
   type Folders,
   hasData,
   type Location,
+  findLocalFolders,
   locationsWithFiles,
   sharedStorage,
 } from "./live/folders";

@@ -157,5 +157,5 @@ export interface ProviderHandlers {
 /** The handlers of a provider without configuration. */
 export type ResourceHandlers = Pick<
   Required<ProviderHandlers>,
-  "check" | "diff" | "create" | "read" | "update" | "delete" | "invoke" | "close"
+  "check" | "diff" | "create" | "read" | "update" | "delete" | "close"
 >;

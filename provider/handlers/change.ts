@@ -1,7 +1,11 @@
+import type { HostAccess } from "../access";
+import { accessesIn, replaceAccess } from "../address-book";
 import { sentenceOf } from "../description";
 import { changedInputs } from "../difference";
 import { appliedDigest } from "../drift-origin";
 import type { OperationCall } from "../grpc/handlers";
+import { NotOwnedError } from "../ownership/ownership";
+import { releaseHost } from "../ownership/record";
 import { keepingPart, withFormer } from "../partial-state";
 import { checkStep, type PreviewCheck } from "../preview-check";
 import { refusalsOf, requireNone, type Step, warningsOf } from "../refusal";
@@ -22,6 +26,7 @@ export const create: Handler<"create"> = async (run, call) => {
     return { id: "", outputs: {}, refreshBeforeUpdate: true };
   }
   return applyStep(run, call, step, async (session) => {
+    await claimHost(run, call, session, step);
     const outputs = await keepingPart(kind, session, inputs, () => kind.create(session, inputs));
     const applied = appliedDigest(kind.onChange, inputs);
     return { id: kind.id(inputs), outputs: { ...outputs, applied }, refreshBeforeUpdate: true };
@@ -42,6 +47,8 @@ export const update: Handler<"update"> = async (run, call) => {
     const outputs = await keepingPart(kind, session, withFormer(kind, live, news), () =>
       kind.update(session, live, news, changed),
     );
+    // Only now, since the update may have switched the host on.
+    await claimHost(run, call, session, step);
     const applied = appliedDigest(kind.onChange, news);
     return { outputs: { ...outputs, applied }, refreshBeforeUpdate: true };
   });
@@ -49,23 +56,55 @@ export const update: Handler<"update"> = async (run, call) => {
 
 export const remove: Handler<"delete"> = async (run, call) => {
   const kind = run.kindOf(call.type);
-  const inputs = await run.book.current(call.urn, call.inputs);
+  const current = await run.book.current(call.urn, call.inputs);
+  const forget = (reason: string) =>
+    run.warn(call, `${reason}, so this stack only forgets what it had there`);
+  const accesses = accessesIn(current);
+  const lost = new Map<string, HostAccess>();
+  for (const access of accesses) {
+    const reason = await run.operations.ownershipOf(call.urn).knownObstacle(access);
+    if (reason === undefined) continue;
+    forget(reason);
+    lost.set(access.host, { ...access, offline: true });
+  }
+  if (accesses.length > 0 && lost.size === accesses.length) return;
+  // The other hosts still have to let a lost one go, as they do with one that is offline.
+  const inputs = replaceAccess(current, lost);
   await run.operations.change(call, "delete", inputs, async (session) => {
     session.progress(sentenceOf(kind, "delete", inputs));
     try {
       await kind.delete(session, inputs);
+      if (kind.ownsHost) await release(session, inputs["access"] as HostAccess);
     } catch (error) {
+      if (error instanceof NotOwnedError) return forget(error.message);
       if (!(error instanceof OfflineError)) throw error;
-      for (const host of error.hosts) {
+      const offline = error.hosts.filter((host) => !lost.has(host));
+      for (const host of offline) {
         const sentence = () => sentenceOf(kind, "delete", inputs);
         const stopped = error.state === "stopped";
         if (await run.book.has(call.urn, host))
           throw run.offline.waiting({ host, stopped }, sentence());
       }
-      run.offline.forget(error.hosts, call);
+      run.offline.forget(offline, call);
     }
   });
 };
+
+/** A host that is off can still be forgotten. It keeps its record, so the next stack needs a consent. */
+async function release(session: HostSession, access: HostAccess): Promise<void> {
+  if (access.offline !== true) await releaseHost(session, access);
+}
+
+async function claimHost(
+  run: Run,
+  call: OperationCall,
+  session: HostSession,
+  { kind, declared }: Step,
+): Promise<void> {
+  const access = declared["access"] as HostAccess;
+  if (kind.ownsHost && access.offline !== true)
+    await run.operations.ownershipOf(call.urn).claim(session, access);
+}
 
 /**
  * Checks a step in the preview. An unreachable host fails the preview of a new resource, as it does for an existing
@@ -85,23 +124,17 @@ async function previewStep(run: Run, call: OperationCall, step: Step): Promise<v
 }
 
 /** @throws Error with the kind's refusals, before the work has changed anything */
-async function applyStep<T>(
+function applyStep<T>(
   run: Run,
   call: OperationCall,
   step: Step,
   work: (session: HostSession) => Promise<T>,
 ): Promise<T> {
   const { kind, verb, declared } = step;
-  try {
-    return await run.operations.change(call, verb, declared, async (session) => {
-      requireNone(await refusalsOf(session, step), step);
-      for (const message of await warningsOf(session, step)) run.warn(call, message);
-      session.progress(sentenceOf(kind, verb, declared));
-      return work(session);
-    });
-  } catch (error) {
-    // The state may keep the former inputs of a failed step, and with `--continue-on-error` the program cannot tell.
-    run.whenSaved.delete(call.urn);
-    throw error;
-  }
+  return run.operations.change(call, verb, declared, async (session) => {
+    requireNone(await refusalsOf(session, step), step);
+    for (const message of await warningsOf(session, step)) run.warn(call, message);
+    session.progress(sentenceOf(kind, verb, declared));
+    return work(session);
+  });
 }

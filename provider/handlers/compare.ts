@@ -10,7 +10,6 @@ export const check: Handler<"check"> = (run, { type, urn, olds, news }) => {
   const kind = run.kindOf(type);
   const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
   const failures = checkInputs(kind, news);
-  if (kind.saved) run.whenSaved.set(urn, (session) => kind.saved!(session, olds, inputs));
   const inspect = failures.length === 0 && run.inspections.get(urn);
   run.inspections.delete(urn);
   return inspect ? inspect(inputs).then(() => ({ inputs, failures })) : { inputs, failures };

@@ -1,8 +1,12 @@
+import type { HostAccess } from "../access";
 import { originTexts } from "../drift-origin";
-import type { Live, Properties } from "../kind";
+import type { OperationCall } from "../grpc/handlers";
+import type { Live, Properties, Reader } from "../kind";
+import { describeMissedRun, missedRun, missedRunInput } from "../ownership/older-state";
+import { NotOwnedError } from "../ownership/ownership";
 import { SilentError } from "../silence";
 import { OfflineError, unlessReported } from "../ssh/errors";
-import type { Handler } from "./run";
+import type { Handler, Run } from "./run";
 
 export const read: Handler<"read"> = async (run, call) => {
   const kind = run.kinds.get(call.type);
@@ -31,9 +35,18 @@ export const read: Handler<"read"> = async (run, call) => {
   };
   const reading = run.operations.read(call, declared, async (session) => {
     let live: Live<Properties> | undefined;
+    let ofState: Properties = {};
     try {
-      live = await kind.read(session, declared);
+      [live, ofState] = await Promise.all([
+        kind.read(session, declared),
+        kind.ownsHost ? noteMissedRun(run, call, session, declared["access"] as HostAccess) : {},
+      ]);
     } catch (error) {
+      if (error instanceof NotOwnedError) {
+        run.warn(call, `${error.message}, so it is not read`);
+        // With the inventory's address, the state would recognise a host that has no record as its own.
+        return { ...kept, inputs: call.inputs };
+      }
       if (error instanceof OfflineError) {
         run.offline.warn(error, call);
         return kept;
@@ -62,7 +75,23 @@ export const read: Handler<"read"> = async (run, call) => {
     }
     // Outputs that the read does not return keep their values.
     const outputs = { ...kept.outputs, ...live.outputs, applied };
-    return { ...kept, inputs: live.inputs, outputs };
+    return { ...kept, inputs: { ...live.inputs, ...ofState }, outputs };
   });
   return reading.catch(unlessReported(kept));
 };
+
+/** Warns if the state is older than the host's last run. @returns the inputs that keep this in the state */
+async function noteMissedRun(
+  run: Run,
+  call: OperationCall,
+  reader: Reader,
+  access: HostAccess,
+): Promise<Properties> {
+  if (access.offline === true) return {};
+  const ownership = run.operations.ownershipOf(call.urn);
+  const [host, state] = await Promise.all([ownership.ask(reader, access), ownership.state()]);
+  const missed = missedRun(state, host);
+  if (missed === undefined) return {};
+  run.warn(call, describeMissedRun(missed, state));
+  return { [missedRunInput]: missed.startedAt };
+}

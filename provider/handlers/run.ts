@@ -1,7 +1,7 @@
 import type { AddressBook } from "../address-book";
 import { DriftOrigins } from "../drift-origin";
 import type { OperationCall, ResourceHandlers } from "../grpc/handlers";
-import type { Properties, Session } from "../kind";
+import type { Properties } from "../kind";
 import type { AnyKind } from "../kinds/registry";
 import { OfflineHosts } from "../offline-hosts";
 import type { Operations } from "../operations";
@@ -16,9 +16,8 @@ export class Run {
   readonly reread = new Map<string, Properties>();
   /** What a read has to say about the declaration that follows it, by resource. */
   readonly inspections = new Map<string, (declared: Properties) => Promise<void>>();
-  /** What follows once the state has a resource's checked inputs. The engine does not check what `--target` leaves out. */
-  readonly whenSaved = new Map<string, (session: Session) => Promise<void>>();
   private readonly warned = new Set<string>();
+  private ownHosts: Promise<void> | undefined;
 
   constructor(
     readonly kinds: ReadonlyMap<string, AnyKind>,
@@ -34,6 +33,13 @@ export class Run {
     throw new Error(
       `this provider has no ${type}; it has ${[...this.kinds.keys()].sort().join(", ")}`,
     );
+  }
+
+  /** The engine checks a resource before its step, also without a preview, so one foreign host keeps all others unchanged too. */
+  requireOwnHosts(urn: string): Promise<void> {
+    const ask = async () =>
+      this.operations.requireOwn(urn, await this.book.beforehand(urn, await this.book.hosts(urn)));
+    return (this.ownHosts ??= ask());
   }
 
   /** Once, since many resources may depend on the same host or cluster. */

@@ -3,7 +3,6 @@ import type { DeleteCall, ResourceHandlers } from "../../provider/grpc/handlers"
 import { lateHandlers } from "../../provider/grpc/late-handlers";
 
 const handlers = (): ResourceHandlers => ({
-  invoke: () => ({}),
   check: ({ news }) => ({ inputs: news }),
   diff: () => ({ diffs: new Map() }),
   create: () => ({ id: "made", outputs: {} }),

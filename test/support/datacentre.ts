@@ -10,7 +10,6 @@ interface Given {
   readonly artifacts: ArtifactSources;
   /** @default none */
   readonly secrets?: Secrets;
-  readonly startedAt?: string;
 }
 
 /** Declares a site whose charts and build contexts are in the working directory. */

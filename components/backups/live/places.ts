@@ -11,7 +11,7 @@ export const home = "/var/lib/croft/backups";
 /** Archive name prefix of the state's backups. It cannot clash with a host's archives, since it is no valid host name. */
 export const stateSeries = "state@";
 
-/** Likewise after a failed run that has continued the last good state, and after one that began with another state. */
+/** Likewise after a failed run that has continued the last good state, and after any run that began with another state. */
 export const failedStateSeries = "state-failed@";
 export const divergedStateSeries = "state-diverged@";
 
@@ -31,7 +31,7 @@ export const upgradeSuffix = "@upgrade";
 /** Has a note on the drills of each release, on the host that backs up releases. */
 export const drillsFolder = `${home}/drills`;
 
-/** Records which `up` the last backup of the state followed. */
+/** Has the time of the last good state in the repository. */
 export const stateNote = `${home}/state`;
 
 /** Has the version of Borg's files cache, from the moment when the cache of the version before was discarded. */

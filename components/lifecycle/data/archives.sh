@@ -86,11 +86,12 @@ find_snapshot() {
   done
 }
 
-# Prints the series of a state. That of a failed run counts only if the run began with the last state that does.
+# Prints the series of a state, by the $outcome of its run. That of a failed run does not count if it was begun anew, at $created,
+# after the last good one.
 series_of_state() {
-  if [ -z "$failed_after" ]; then echo "$SERIES"
-  elif grep -qsxF "$failed_after" "$NOTE" "$NOTE-failed"; then echo "$FAILED_SERIES"
-  else echo "$DIVERGED_SERIES"
+  if [ "$outcome" = succeeded ]; then echo "$SERIES"
+  elif [ "$outcome" = diverged ] || { [ -s "$NOTE" ] && [ "$created" \> "$(cat "$NOTE")" ]; }; then echo "$DIVERGED_SERIES"
+  else echo "$FAILED_SERIES"
   fi
 }
 
@@ -112,15 +113,12 @@ keep_state() {
   # With small chunks, the files of the project that have not changed take no new space.
   set -- create --lock-wait "$LOCK_WAIT" --chunker-params 12,20,16,4095 "$repository::$series{now:%Y-%m-%dT%H:%M:%S}" ./*
   run_borg "$@" || { (heal_cache "$repository") && run_borg "$@"; } || exit
-  case $series in
-    "$SERIES") printf '%s' "$last_up" | put 0600 "$NOTE" && rm -f "$NOTE-failed" ;;
-    "$FAILED_SERIES") printf '%s' "$last_up" | put 0600 "$NOTE-failed" ;;
-  esac
+  if [ "$series" = "$SERIES" ]; then printf '%s' "$state_time" | put 0600 "$NOTE"; fi
   # Pruning takes as long as the backup, and keeps all of the last week anyway.
-  pruned=$NOTE-pruned${failed_after:+-failed}
+  pruned=$NOTE-pruned-$series
   [ -z "$(find "$pruned" -mmin -1440 2>/dev/null)" ] || return 0
   set -- --keep-within 7d
-  [ -n "$failed_after" ] || set -- "$@" --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly"
+  [ "$series" != "$SERIES" ] || set -- "$@" --keep-daily "$daily" --keep-weekly "$weekly" --keep-monthly "$monthly"
   # borgmatic prunes only the host's own backups.
   run_borg prune --lock-wait "$LOCK_WAIT" --glob-archives "$series*" "$@" "$repository"
   touch "$pruned"

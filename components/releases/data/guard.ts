@@ -3,7 +3,7 @@ import type { Site } from "../../../inventory/site";
 import { sha256 } from "../../../provider/text";
 import { allows } from "../schema/allowances";
 import { ReleaseData } from "../kinds/release-data/resource";
-import { planDataUsers } from "./mounts";
+import { generatedSecretsOf, planDataUsers } from "./mounts";
 import { planDataPlaces } from "./places";
 
 /**
@@ -28,5 +28,7 @@ export function dataGuard(
   const secrets = pulumi.secret(
     Object.fromEntries(watched.map((user) => [user.key, digests(user.secrets)])),
   );
-  return new ReleaseData(name, { ...planDataPlaces(site, pulumi.getStack()), secrets }, { parent });
+  const generated = pulumi.secret(digests(users.flatMap((user) => generatedSecretsOf(site, user))));
+  const places = planDataPlaces(site, pulumi.getStack());
+  return new ReleaseData(name, { ...places, secrets, generated }, { parent });
 }

@@ -6,7 +6,7 @@ import { localFolder, parseLocation } from "../../volumes/live/local-disk";
 import { isClaim, type Volume, volumesOf } from "../../volumes/model";
 import type { Container } from "../containers/containers";
 import type { Release } from "../schema";
-import { fullName, mentionsIn } from "../secrets/secrets";
+import { fullName, mentionsIn, secretSettings, seedSetting } from "../secrets/secrets";
 
 /** A claim as "NAMESPACE/NAME", with its location as `host` if it is local; or a writable folder of a host. */
 export type Source = { readonly claim: string; readonly host?: string } | { readonly path: string };
@@ -63,6 +63,13 @@ export function planDataUsers(site: Site): DataUser[] {
     if (release.programs === undefined) return chartAsUser(release, volumes) ?? [];
     return release.programs.map((container) => containerAsUser(release, container, volumes));
   });
+}
+
+/** Those of a container's secrets that come from the seed, if it has data that may depend on them. */
+export function generatedSecretsOf({ releases }: Site, { volumes, secrets }: DataUser): string[] {
+  const settings = secretSettings(releases);
+  const hasData = Object.keys(volumes).length > 0;
+  return secrets.filter((name) => hasData && settings.get(name) === seedSetting);
 }
 
 function chartAsUser(release: Release, own: readonly Volume[]): DataUser | undefined {

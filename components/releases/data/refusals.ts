@@ -13,7 +13,7 @@ import {
 import { arrivalFault, arrivals, departureFaults, type Refusal } from "./relocations";
 
 /** The inputs of ReleaseData that a command knows without Pulumi. */
-export type DataPlaces = Omit<ReleaseDataInputs, "secrets">;
+export type DataPlaces = Omit<ReleaseDataInputs, "secrets" | "generated">;
 
 /** Why a run would leave data behind. @param live as in the state */
 export async function dataRefusals(

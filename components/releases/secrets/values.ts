@@ -3,7 +3,7 @@ import { isMapping } from "../../../inventory/is-mapping";
 import type { Site } from "../../../inventory/site";
 import type { ComponentFault } from "../../refuse";
 import { passwordSetting } from "../../registries/schema";
-import type { Secrets } from "../../secrets";
+import { lastingSecretAdvice, type Secrets } from "../../secrets";
 import type { ReleasePlan } from "../plan";
 import {
   fullName,
@@ -34,7 +34,7 @@ export function secretValueFaults(
     const set = setCommand(setting);
     const reason =
       setting === seedSetting
-        ? `is generated from a secret that the stack lacks; run "npx croft preview", which generates it`
+        ? `is generated from ${seedSetting}, which the stack lacks; ${lastingSecretAdvice(seedSetting)}`
         : `is not in the stack's configuration; run "${set}"`;
     faults.set(setting, { path: `releases.${name.replace(".", ".secrets.")}`, reason });
   }

@@ -7,21 +7,21 @@ import { parseBackup } from "../../../commands/backup/command";
 import type { Stack } from "../../../commands/backup/stack";
 import { backUpState } from "../../../commands/backup/state";
 import { restoreState } from "../../../commands/restore/state";
+import { deriveSigner } from "../../../commands/state-authentication";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { smallSite } from "../../support/site";
+import { exportedState } from "../../support/states";
 
 const to = { host: "gate2", folder: "/srv/kept" };
 const keep = { daily: 7, weekly: 4, monthly: 12 };
 const site = smallSite({ backups: { to, folders: ["/etc"], keep } });
-const resources = [{ inputs: {} }, { inputs: { lastUp: "2026-12-01T10:00:00Z" } }, {}];
 const stack: Stack = {
   name: "home",
-  state: `${JSON.stringify({ deployment: { resources } })}\n`,
+  state: exportedState({ time: "2026-12-01T11:00:00+01:00", backupHost: "gate2" }),
   settings: "encryptionsalt: it's salt\n",
   inventory: "hosts: {}\n",
   project: Buffer.alloc(0),
   keys: [],
-  passphrase: "staple",
 };
 
 const listed = [{ name: "state@1", start: "2026-12-01T10:12:00.000000" }];
@@ -50,13 +50,14 @@ async function restored(host: StandInHost, typed?: string): Promise<string[]> {
   await restoreState({ stack: "home" }, around);
   return lines;
 }
-const backUp = (host: StandInHost, what = stack) =>
-  backUpState(what, { site, session: host, say: () => undefined });
+const signer = deriveSigner("staple");
+const backUp = async (host: StandInHost, what = stack) =>
+  backUpState({ ...what, signer: await signer }, { site, session: host, say: () => undefined });
 
 test("the state comes back as it was, with what its passphrase needs", async () => {
   const host = new StandInHost({ borg }, passphrase);
   await backUp(host);
-  expect(host.text("backups/state")).toBe("2026-12-01T10:00:00Z");
+  expect(host.text("backups/state")).toBe("2026-12-01T10:00:00.000Z");
   expect(await restored(host)).toEqual([
     "Downloading the state of 2026-12-01 10:12:00.",
     "warning: the state of 2026-12-01 10:12:00 in /srv/kept/gate2 is NOT VERIFIED: that needs the stack's passphrase.",

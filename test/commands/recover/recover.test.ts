@@ -11,17 +11,19 @@ import {
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { findProjectFiles, packProject } from "../../../commands/backup/project";
-import { backUpState } from "../../../commands/backup/state";
+import { backUpState, type Outcome } from "../../../commands/backup/state";
 import { formerKeysIn } from "../../../commands/recover/logins";
 import { formerKeys, unfinishedStack, writeProject } from "../../../commands/recover/project";
 import { parseSource } from "../../../commands/recover/source";
 import { fetchState } from "../../../commands/recover/states";
+import { deriveSigner } from "../../../commands/state-authentication";
 import { readContext } from "../../../components/builds/live/context";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { smallSite } from "../../inventory/support/small-site";
 import { Sshd } from "../../provider/support/sshd";
 import { folderWith, writeFiles } from "../../support/contexts";
 import { needs } from "../../support/prerequisites";
+import { exportedState } from "../../support/states";
 
 needs("borg");
 needs("sshd");
@@ -79,18 +81,22 @@ async function setUp() {
   };
   const say = () => undefined;
 
-  async function save(lastUp: string, failedAfter?: string, passphrase = "staple") {
-    const state = JSON.stringify({ deployment: { resources: [{ inputs: { lastUp } }] } });
+  /** @param day of December, on which the state was saved @param created the day of its first run */
+  async function save(day: number, outcome?: Outcome, { passphrase = "staple", created = 1 } = {}) {
     const stack = {
       name: "home",
-      state,
+      state: exportedState({
+        time: `2026-12-0${day}T10:00:00Z`,
+        created: `2026-12-0${created}T09:00:00.123456789Z`,
+        backupHost: "nas",
+      }),
       settings: "salt: 1",
       inventory,
       keys: ["a b"],
-      passphrase,
+      signer: await deriveSigner(passphrase),
       project: await packProject(project, paths),
     };
-    await backUpState(stack, { site, session, say }, failedAfter);
+    await backUpState(stack, { site, session, say }, outcome);
     // An archive's name has whole seconds.
     await new Promise((resolve) => setTimeout(resolve, 1000));
   }
@@ -132,7 +138,7 @@ test("all that the project needs comes back, and nothing else", async () => {
     expect.stringMatching(/^linked.yaml is outside the project/),
     expect.stringMatching(/^films is too large: it has 40/),
   ]);
-  await save("1");
+  await save(1);
   await expect(recover(["wrong"])).rejects.toThrow("the passphrase is wrong");
   const { folder, read } = await recover();
   expect(Object.keys(needed).map(read)).toEqual(Object.values(needed));
@@ -150,14 +156,16 @@ test("all that the project needs comes back, and nothing else", async () => {
 test("a failed run's state counts only if it continues the last good one, and displaces none", async () => {
   const { repository, borg, save, recover } = await setUp();
   const newest = async () =>
-    /\d/.exec((await recover()).read("restored/recovering/state.json"))![0];
-  await save("1");
-  await save("2");
-  await save("3", "1");
-  await save("4", "3");
-  expect(await newest()).toBe("2");
-  await save("5", "2");
-  await save("6", "5");
+    /2026-12-0(\d)/.exec((await recover()).read("restored/recovering/state.json"))![1];
+  // The first run of a site has no good state before it.
+  await save(1, "failed");
+  expect(await newest()).toBe("1");
+  await save(2);
+  await save(3);
+  await save(4, "diverged");
+  await save(5, "failed", { created: 5 });
+  expect(await newest()).toBe("3");
+  await save(6, "failed");
   expect(await newest()).toBe("6");
   expect(borg("list", "--short", repository).match(/^state@/gm)).toHaveLength(2);
 });
@@ -179,7 +187,7 @@ test("an archive of three files gets the program that `init` writes, also beside
 
 test("a mistyped passphrase is asked for again, and a replayed state shows its own time", async () => {
   const { save, recover, forge } = await setUp();
-  await save("1");
+  await save(1);
   forge(":");
   const { shown } = await recover(["it's $horse", "stable", "staple"]);
   expect(shown).toMatch(/state of 2099-[^]*The verified backup of 20[2-8]\d-.* UTC has/);
@@ -187,7 +195,7 @@ test("a mistyped passphrase is asked for again, and a replayed state shows its o
 
 test("a state without its proof is not run without consent, and stays inside the project", async () => {
   const { save, recover, forge } = await setUp();
-  await save("1");
+  await save(1);
   forge(`rm authentication.json; echo 'config: { croft:inventory: ../outside.yaml }' >Pulumi.home.yaml
     mkdir -p own/node_modules; cd own; : >node_modules/a; ln -s .. stacks; ln -s . here; ln -s here/.. up; ln -s ../own/node_modules/a b
     tar -rPf ../project.tar * ../ssh-keys`);
@@ -219,7 +227,7 @@ test("a state without its proof is not run without consent, and stays inside the
 
 test("a proof with the backups' passphrase, which every host has, does not count", async () => {
   const { save, recover } = await setUp();
-  await save("1", undefined, "it's $horse");
+  await save(1, "succeeded", { passphrase: "it's $horse" });
   const { stack, shown } = await recover(["it's $horse", "it's $horse", "staple"], "no");
   expect([stack, shown]).toEqual([undefined, expect.stringContaining("it has been altered")]);
 });

@@ -16,11 +16,13 @@ import { expect, onTestFinished, test } from "vitest";
 import { installPulumi } from "../../../artifacts/pulumi-release";
 import { defaultStack } from "../../../commands/command-line";
 import { passwordsOf } from "../../../commands/device-passwords";
+import type { CommandContext } from "../../../commands/run";
 import { ensureSecrets } from "../../../commands/up/secrets";
 import { ensureStack } from "../../../commands/up/stack";
 import { pulumiOutput } from "../../../commands/pulumi-cli";
 import { cacheFolder } from "../../../lab/paths";
 import { smallSite } from "../../inventory/support/small-site";
+import { FakeSession } from "../../components/kubernetes/fake-session";
 import { needs } from "../../support/prerequisites";
 import { secretCommand } from "../../../commands/secret/command";
 import { generatedSecret } from "../../../components/releases/secrets/secrets";
@@ -51,20 +53,29 @@ const site = smallSite(
   'backups: { to: "nas:/srv/backups" }\nreleases: { a: { image: "a:1", secrets: { key: generated } } }',
 );
 
+/** @param facts what `nas` answers */
+const generate = (context: CommandContext, facts: Record<string, string> = {}) =>
+  ensureSecrets(
+    "home",
+    site,
+    { isWatched: false, isPassphraseTyped: true },
+    { ...context, session: new FakeSession({ nas: facts }) },
+  );
+
 test("a new stack gets a local backend and a confirmed passphrase, and its secrets are generated once", async () => {
   const context = newProject("one", "other", "sesame", "sesame", "sesame");
   await expect(ensureStack("hom", context)).rejects.toThrow("did you mean home?");
   expect(await ensureStack("home", context)).toMatchObject({ PULUMI_CONFIG_PASSPHRASE: "sesame" });
   expect(readdirSync(context.at(".state"))).toEqual([".gitignore", ".pulumi"]);
 
-  const notes = (await ensureSecrets("home", site, false, context)).join("\n");
+  const notes = (await generate(context)).join("\n");
   const config = readFileSync(context.at("Pulumi.home.yaml"), "utf8");
   const value = (await pulumiOutput("home", ["config", "get", "backupPassphrase"], context)).trim();
-  expect(notes).toContain("backupPassphrase, secretSeed");
+  expect(notes).toContain("backupPassphrase, secretSeed, stateKey");
   expect(value).toMatch(/^[0-9a-f]{32}$/);
   expect(notes + config).not.toContain(value);
   // Until the backups exist, since a preview may have generated the secrets.
-  const again = (await ensureSecrets("home", site, false, context)).join("\n");
+  const again = (await generate(context)).join("\n");
   expect(again).toMatch(/^\nWrite these down[^]*croft recover root@\S+:\/srv\/backups/);
   expect(readFileSync(context.at("Pulumi.home.yaml"), "utf8")).toBe(config);
 });
@@ -98,17 +109,36 @@ test("a stack that has existed is not created again, and a backend of the user's
   await expect(ensureStack("home", loggedIn)).rejects.toThrow("restore state");
 });
 
-// Broken by: generating whatever is missing. Nobody could open the existing repositories with the new one.
-test("the passphrase of existing backups is not replaced", async () => {
+// Broken by: generating whatever is missing. Nobody could open the existing repositories or databases with a new one.
+test.each([
+  ["backupPassphrase", "croft:backups:HostBackup", {}],
+  ["secretSeed", "pulumi:providers:croft", { secretSeed: "encrypted" }],
+])("the %s of a site that runs with it is not generated again", async (name, type, inputs) => {
   const context = newProject("sesame", "sesame", "sesame");
   await ensureStack("home", context);
-  const type = "croft:backups:HostBackup";
-  const deployment = { resources: [{ urn: `urn:pulumi:home::croft::${type}::nas`, type }] };
+  const resource = {
+    urn: `urn:pulumi:home::croft::${type}::nas`,
+    type,
+    id: "a",
+    custom: true,
+    inputs,
+  };
   await pulumiOutput("home", ["stack", "import"], context, {
-    input: JSON.stringify({ version: 3, deployment }),
+    input: JSON.stringify({ version: 3, deployment: { resources: [resource] } }),
   });
-  await expect(ensureSecrets("home", site, false, context)).rejects.toThrow(
-    "has lost their passphrase",
+  const before = readFileSync(context.at("Pulumi.home.yaml"), "utf8");
+  await expect(generate(context)).rejects.toThrow(
+    `Pulumi.home.yaml has no ${name}, and Croft generates no new one, since the site runs with it.\n` +
+      "Get Pulumi.home.yaml back from Git, or from the backups",
+  );
+  expect(readFileSync(context.at("Pulumi.home.yaml"), "utf8")).toBe(before);
+});
+
+test("after a destroy, the backups on a host keep both from being generated again", async () => {
+  const context = newProject("sesame", "sesame", "sesame");
+  await ensureStack("home", context);
+  await expect(generate(context, { found: "yes" })).rejects.toThrow(
+    /no backupPassphrase.*nas:\/srv\/backups has backups from an earlier run.\n.*no secretSeed/,
   );
 });
 
@@ -164,7 +194,7 @@ test("`secret` sets a given secret, and only shows a generated one", async () =>
     JSON.stringify({ ...stackDocument("pi"), releases }),
   );
   await ensureStack("home", { ...project, env });
-  await ensureSecrets("home", site, false, { ...project, env });
+  await generate({ ...project, env });
   const secret = async (...line: string[]) => {
     let output = "";
     await secretCommand.work(secretCommand.parse([...line, "--stack", "home"]), {

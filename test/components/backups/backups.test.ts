@@ -126,8 +126,6 @@ test("one host has the state's backups: the backup server, if it is a managed ho
   const to = { url: "ssh://box.example.com/./home", hostKey: "ssh-ed25519 BBBB" };
   const elsewhere = smallSite({ hosts, backups: { ...backups, to } });
   expect(stateBackupPlan(planBackups(elsewhere))?.host.name).toBe("gate2");
-  const own = (await record(datacentre(site, "correct horse"))).of("croft:backups:HostBackup");
-  expect(own.map(({ inputs }) => inputs["lastUp"])).toEqual(["", "today", "", ""]);
 });
 
 test("an external server gets a key of each host", async () => {
@@ -204,7 +202,6 @@ const datacentre = (of: Site, passphrase?: string) => () =>
   datacentreOf("small", {
     site: of,
     artifacts: everyArtifact(),
-    startedAt: "today",
     secrets: secretsOf({ backupPassphrase: passphrase }),
   }).outputs;
 

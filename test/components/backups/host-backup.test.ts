@@ -20,7 +20,6 @@ beforeEach(() => {
     keeper: access,
     repository: folder,
     passphrase: "first",
-    lastUp: "",
     cacheVersion: 0,
   };
 });
@@ -171,17 +170,6 @@ test.runIf(has("borg"))(
     expect(await backUp("4")).toBe("A old\n");
   },
 );
-
-test("a state that was not backed up after the last run is reported", async () => {
-  const host = new StandInHost(healthy);
-  await kind.create(host, declared);
-  const { warnings } = (await kind.read(host, { ...declared, lastUp: "today" }))!;
-  expect(warnings).toEqual([
-    "a: its backups lack the state after the last `pulumi up`; add it with `npx croft backup state`",
-  ]);
-  await host.run(access, { text: "printf today >/var/lib/croft/backups/state" });
-  expect((await kind.read(host, { ...declared, lastUp: "today" }))?.warnings).toEqual([]);
-});
 
 const log = "case $* in *UNIT=*) echo 'Connection closed by remote host' ;; esac";
 const failing = { ...healthy, systemctl: "exit 0", journalctl: log };

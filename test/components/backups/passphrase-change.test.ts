@@ -19,7 +19,6 @@ async function hostWithRepository() {
     keeper: access,
     repository,
     passphrase: "old",
-    lastUp: "",
     cacheVersion: 0,
   };
   const news = { ...olds, passphrase: "it's $new" };

@@ -11,7 +11,6 @@ import {
   renamingFaults,
 } from "../../../components/host/kinds/machine/facts";
 import { kind } from "../../../components/host/kinds/machine/kind";
-import { olderStateWarnings } from "../../../components/host/kinds/machine/last-run";
 import type { MachineInputs } from "../../../components/host/kinds/machine/resource";
 import { KEEP_HOSTS_FILE, READ } from "../../../components/host/kinds/machine/shell";
 import { sentenceOf } from "../../../provider/description";
@@ -55,7 +54,6 @@ const fit: MachineFacts = {
   ssh: { atBoot: "starts", unit: "", target: "", complaint: "" },
 };
 const wanted: MachineInputs = {
-  run: false,
   access: { host: "node1", address: "192.0.2.1", port: 22, user: "root", hostKey: "" },
   hostname: "node1",
   architecture: "arm64",
@@ -282,23 +280,6 @@ describe.runIf(has("sshd"))("Machine on a real host", () => {
     );
     expect(execFileSync("hostname", { encoding: "utf8" }).trim()).toBe(hostname());
   });
-});
-
-test("a state from before any recorded run is older than a record", async () => {
-  const stdout = JSON.stringify({
-    startedAt: "2026-12-01T10:00:00.000Z",
-    releases: ["wiki"],
-    workstation: "desk",
-  });
-  const { access } = wanted;
-  expect(await olderStateWarnings(new FakeSession({ [access.host]: {} }), { access })).toEqual([]);
-  expect(
-    await olderStateWarnings(new FakeSession({ [access.host]: { stdout } }), { access }),
-  ).toEqual([
-    expect.stringContaining(
-      "on desk, and this state does not know it. Releases of that run: wiki.",
-    ),
-  ]);
 });
 
 /** The facts of a host whose /boot and /proc/mounts are among these files. */

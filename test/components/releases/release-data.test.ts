@@ -49,7 +49,7 @@ test("every release waits for the guard, whose digests of secrets are secret", a
     expect([
       ...ancestors(made.resources).get(`kubernetes:helm.sh/v3:Release releases-${name}`)!,
     ]).toContain(`${kind.type} releases`);
-  expect(made.one(kind.type, "releases").secrets).toEqual(["secrets"]);
+  expect(made.one(kind.type, "releases").secrets).toEqual(["generated", "secrets"]);
 });
 
 describe("a volume with data", () => {

@@ -145,10 +145,6 @@ test("the repositories follow a changed passphrase", async () => {
 });
 
 test("a lost state comes back, and the next preview is empty", async () => {
-  const remarks = async () => textsOf((await site.previewWithRemarks()).remarks);
-  expect(await remarks()).toEqual([
-    "warning: gate: its backups lack the state after the last `pulumi up`; add it with `npx croft backup state`",
-  ]);
   const kept = await site.run("node", [
     "dist/program/croft.js",
     "backup",
@@ -157,7 +153,7 @@ test("a lost state comes back, and the next preview is empty", async () => {
     "lab",
   ]);
   expect(kept.stdout, kept.stderr).toBe("The state of lab is in the backups of gate.\n");
-  expect(await remarks()).toEqual([]);
+  expect(textsOf((await site.previewWithRemarks()).remarks)).toEqual([]);
   // Without their inputs: each import encrypts the secrets again.
   const names = async () => (await site.resources()).map(({ kind, name }) => `${kind} ${name}`);
   const resources = await names();

@@ -247,7 +247,7 @@ test("a preview says what an edit exposes, and where the data of a removed relea
 test("plain Pulumi needs only the passphrase, and a preview in a pipe is short", async () => {
   user.environment["PULUMI_CONFIG_PASSPHRASE"] = passphrase;
   await user.type(`${blocksOf("Using Pulumi")[0]!.trim()} --expect-no-changes`);
-  await user.type("pulumi up --yes --skip-preview --expect-no-changes; npx croft backup state");
+  await user.type("pulumi up --yes --skip-preview --expect-no-changes");
   await user.type("npx croft preview >~/preview.txt 2>&1; cat ~/preview.txt; npx croft status");
   expect(user.read("preview.txt")).toMatch(/^No changes. Resources: \d+ unchanged.\n$/);
 });

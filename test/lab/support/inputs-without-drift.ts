@@ -39,7 +39,7 @@ const virtualDisk = "on a machine with its own kernel, in test/kernel/virtual-di
 
 export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "croft:host:Machine": {
-    run: "what the record of the last run is compared with; in cluster/memory-and-old-state",
+    missedRun: "a note on the state itself; in provider/ownership-engine",
     access,
     architecture: "a running system's; only another machine or another installation has another",
     power: "a host that is off without being declared so stops the run",
@@ -340,6 +340,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   "croft:releases:ReleaseData": {
     volumes: edited,
     secrets: edited,
+    generated: edited,
     awaited: edited,
     sizes: "only for the advice of a refusal",
     namespaces: "where it looks for the files of containers",
@@ -380,6 +381,5 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     reserve: "on a site whose repositories have none, in backups/bad-days",
     passphrase: backups,
     cacheVersion: "a note of what was done once; host-backup.test.ts has it missing",
-    lastUp: "what the next preview compares the last backup of the state with",
   },
 };

@@ -23,7 +23,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     applications/kafka applications/cassandra`,
   commands: "applications/application-life setup/first-site",
   "commands/alert": "operation/alerts operation/logs-and-metrics",
-  "commands/backup": backups,
+  "commands/backup": `${backups} setup/plain-pulumi`,
   "commands/check": "setup/first-site",
   "commands/containers": "setup/first-site",
   "commands/drill": `applications/application-life upgrades/application-upgrades
@@ -100,10 +100,12 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "lab/machine": `kernel/arm64 kernel/arm64-control-plane kernel/only-host kernel/worker
     kernel/workstation`,
   "lab/plugins": "preview/preview-matches-up applications/chart-life",
-  program: "setup/installed-package applications/library-and-jobs setup/first-site",
+  program:
+    "setup/installed-package applications/library-and-jobs setup/first-site setup/plain-pulumi",
   provider: `hosts/host-kinds preview/preview-matches-up preview/drift-core preview/secret-leaks
     preview/interruptions preview/killed-engine hosts/lockout hosts/transient-units
     upgrades/released-versions`,
+  "provider/ownership": `setup/plain-pulumi ${recovery} upgrades/released-versions`,
   sdk: "applications/library-and-jobs",
   stacks: `setup/first-up setup/pi setup/optiplex setup/trio setup/towers setup/maas-example
     applications/examples`,

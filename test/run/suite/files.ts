@@ -68,7 +68,7 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
   alone: {
     preloaded: "operation/ups",
     bare: `network/mesh-relay recovery/lost-ceph recovery/storage-hosts
-      setup/growth setup/maas-example setup/optiplex setup/pi setup/towers
+      setup/growth setup/maas-example setup/optiplex setup/pi setup/plain-pulumi setup/towers
       setup/trio storage/local-and-shared storage/two-storage-hosts
       upgrades/ceph-upgrade upgrades/kubernetes-upgrade upgrades/moving-databases
       upgrades/released-versions kernel/arm64 kernel/arm64-control-plane

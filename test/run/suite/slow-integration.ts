@@ -9,7 +9,6 @@ const releases = [...standIns, "components/releases", "components/lifecycle", "c
 /** Each file, with the folders for whose changes `--changed` selects it. */
 export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> = {
   "components/backups/copy": restores,
-  "components/host/last-run": ["components/host", "provider"],
   "components/lifecycle/large-backups": restores,
   "components/lifecycle/operations": operations,
   "components/lifecycle/pairs": operations,
@@ -32,4 +31,5 @@ export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> =
   "plugins/release-records": releases,
   "plugins/release-upgrades": releases,
   "provider/offline": ["provider", "components/host"],
+  "provider/ownership-engine": ["provider", "program", "components/host", "commands/backup"],
 };

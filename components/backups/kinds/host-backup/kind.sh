@@ -9,7 +9,6 @@ read_backup() {
   if [ -f "$HOME/repository" ]; then
     factf repository <"$HOME/repository"
     if [ -f "$HOME/done" ]; then fact newest "$(stat -c %Y "$HOME/done")"; fi
-    if [ -f "$STATE_NOTE" ]; then factf state <"$STATE_NOTE"; fi
     if [ -f "$CACHE_VERSION_NOTE" ]; then factf cache_version <"$CACHE_VERSION_NOTE"; fi
     fact since "$(stat -c %Y "$HOME/repository")"
     fact now "$(date +%s)"

@@ -1,5 +1,4 @@
 import { posix } from "node:path";
-import { command } from "../../../../inventory/suggest";
 import { onHost } from "../../../../provider/description";
 import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
@@ -47,7 +46,6 @@ export const kind: Kind<HostBackupInputs> = {
     server: "update",
     reserve: "update",
     passphrase: "update",
-    lastUp: "silent",
     cacheVersion: "update",
   },
   optional: ["server", "reserve"],
@@ -90,9 +88,6 @@ export const kind: Kind<HostBackupInputs> = {
       warnings: [
         ...unmounted.map((fault) => `no backup can be made or restored: ${fault}`),
         ...warningsOf(access.host, own.facts),
-        ...(declared.lastUp && declared.lastUp !== own.facts["state"]
-          ? [withoutState(access.host)]
-          : []),
       ],
     };
   },
@@ -185,9 +180,6 @@ async function discardCache(
   const vars = { repository, cache_version: String(cacheVersion) };
   await session.run(access, { text: DISCARD, vars }, { timeoutSeconds: longestBackupSeconds });
 }
-
-const withoutState = (host: string) =>
-  `${host}: its backups lack the state after the last \`pulumi up\`; add it with \`${command("backup", "state")}\``;
 
 /** Warnings about failed, outdated or missing backups. */
 function warningsOf(host: string, facts: Answer["facts"]): string[] {

@@ -13,8 +13,6 @@ export interface HostBackupInputs {
   readonly reserve?: boolean;
   /** Encrypts the backups. Wrap it in `pulumi.secret`. */
   readonly passphrase: string;
-  /** When the last `up` began, for the one host that also has the backups of the state; "" for the others. */
-  readonly lastUp: string;
   /** Borg's files cache is discarded when this changes, so that the next backup reads every file again. 0 without the CephFS. */
   readonly cacheVersion: number;
 }

@@ -122,9 +122,3 @@ start_at_boot() {
     systemctl --quiet enable -- "$unit"
   fi
 }
-
-read_run() { cat "$RUN_RECORD" 2>/dev/null; }
-
-write_run() { printf '%s\n' "$record" | put 0644 "$RUN_RECORD"; }
-
-remove_run() { rm -f "$RUN_RECORD"; }

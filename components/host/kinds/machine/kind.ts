@@ -7,7 +7,6 @@ import {
   machineWarnings,
   renamingFaults,
 } from "./facts";
-import { olderStateWarnings, recordRun, removeRecord } from "./last-run";
 import type { MachineInputs } from "./resource";
 import { KEEP_HOSTS_FILE, NAME, READ } from "./shell";
 import { awake, powerOf, start, stop, stopFaults } from "../../../power/stopped-host";
@@ -27,9 +26,11 @@ export const kind: Kind<MachineInputs> = {
     fileSystems: "update",
     power: "update",
     switching: "silent",
-    run: "silent",
+    missedRun: "kept",
   },
+  optional: ["missedRun"],
   standing: "power",
+  ownsHost: true,
 
   check({ hostname, disks }) {
     const faults: InputFault[] = [];
@@ -61,10 +62,7 @@ export const kind: Kind<MachineInputs> = {
   async read(reader, declared) {
     if (declared.access.stopped === true)
       return { inputs: { ...declared, power: await powerOf(declared) } };
-    const [facts, ofState] = await Promise.all([
-      readFacts(reader, declared),
-      olderStateWarnings(reader, declared),
-    ]);
+    const facts = await readFacts(reader, declared);
     return {
       inputs: {
         ...declared,
@@ -78,7 +76,7 @@ export const kind: Kind<MachineInputs> = {
         fileSystems: facts.readOnly === "" ? "writable" : `${facts.readOnly} is read-only`,
         power: "on",
       },
-      warnings: [...machineWarnings(facts, declared.access.host), ...ofState],
+      warnings: machineWarnings(facts, declared.access.host),
       outputs: outputsOf(facts),
     };
   },
@@ -111,8 +109,7 @@ export const kind: Kind<MachineInputs> = {
     }
     return configure(session, news);
   },
-  saved: recordRun,
-  delete: removeRecord,
+  delete: () => Promise.resolve(),
 };
 
 async function configure(session: Session, inputs: MachineInputs): Promise<Properties> {

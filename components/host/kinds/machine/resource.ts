@@ -25,16 +25,8 @@ export interface MachineInputs {
   /** "off" for a host that is declared stopped. */
   readonly power: "on" | "off";
   readonly switching: Switching;
-  /** The run that has declared this; false on a host that keeps no record of the last run. */
-  readonly run: Run | false;
-}
-
-/** One `pulumi up`. */
-export interface Run {
-  /** "2026-12-01T10:00:00.000Z" */
-  readonly startedAt: string;
-  /** Names of the releases in its inventory. */
-  readonly releases: readonly string[];
+  /** When a run began that this state does not know. Only the provider sets it. @default absent: none was found */
+  readonly missedRun?: string;
 }
 
 /** What is needed to switch the host off and on. */
@@ -55,7 +47,7 @@ export interface Switching {
 /**
  * One host: checks that it can be reached, is the intended one, and can carry its roles. An unmet precondition fails
  * this resource and everything that depends on it. Sets only the host name, makes the SSH server start at boot, keeps
- * cloud-init from rewriting /etc/hosts, records the last run, and switches the host off and on. Delete forgets the host.
+ * cloud-init from rewriting /etc/hosts, claims the host for the stack, and switches it off and on. Delete releases the host.
  */
 export class Machine extends kindResource<
   MachineInputs,

@@ -16,15 +16,9 @@ const WRITTEN_FOLDERS = ["/", "/etc", "/var", "/var/lib", podLogs];
  */
 export const KEEP_HOSTS_FILE = `sed -i 's/${rewriter}/#&/' /etc/cloud/cloud.cfg`;
 
-const RUN_RECORD = "/var/lib/croft/last-run.json";
-
 const script = shellScripts(__dirname, "kind.sh", {
   REWRITER: rewriter,
   WRITTEN_FOLDERS,
-  RUN_RECORD,
 });
 export const READ = script("read_machine");
 export const NAME = script("set_hostname");
-export const READ_RUN = script("read_run");
-export const WRITE_RUN = script("write_run");
-export const REMOVE_RUN = script("remove_run");

@@ -2,6 +2,7 @@ import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { sharedStorage } from "../../../volumes/live/folders";
 import { directoryOn, parseLocation } from "../../../volumes/live/local-disk";
+import { recordGenerated, seedRefusals } from "../../data/generated";
 import { locationOfClaim } from "../../data/mounts";
 import {
   describeHeir,
@@ -23,6 +24,7 @@ export const kind: Kind<ReleaseDataInputs> = {
   onChange: {
     volumes: "update",
     secrets: "update",
+    generated: "update",
     awaited: "update",
     localHosts: "update",
     stack: "silent",
@@ -35,7 +37,7 @@ export const kind: Kind<ReleaseDataInputs> = {
   },
   onlyChecks: true,
   id: () => "releases",
-  internal: ["volumes", "secrets", "awaited", "localHosts"],
+  internal: ["volumes", "secrets", "generated", "awaited", "localHosts"],
   describe: describeData,
 
   read: async (reader, declared) => ({
@@ -46,7 +48,8 @@ export const kind: Kind<ReleaseDataInputs> = {
   async refuse(reader, declared, live) {
     const ofOthers = otherReleaseRefusals(declared, live);
     if (ofOthers.length > 0) return ofOthers;
-    return (await dataRefusals(reader, declared, live)).map(({ text }) => text);
+    const ofVolumes = await dataRefusals(reader, declared, live);
+    return [...ofVolumes.map(({ text }) => text), ...(await seedRefusals(reader, declared, live))];
   },
 
   async warn(reader, declared, live) {
@@ -70,8 +73,11 @@ export const kind: Kind<ReleaseDataInputs> = {
     ];
   },
 
-  create: () => Promise.resolve(),
-  update: (session, olds, news) => removeMarks(session, news, olds),
+  create: recordGenerated,
+  async update(session, olds, news) {
+    await removeMarks(session, news, olds);
+    await recordGenerated(session, news);
+  },
   delete: () => Promise.resolve(),
 };
 

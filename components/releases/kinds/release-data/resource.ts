@@ -7,6 +7,8 @@ export interface ReleaseDataInputs {
   readonly volumes: DataVolumes;
   /** Secret, since the digest of a weak password gives it away. */
   readonly secrets: SecretDigests;
+  /** The digests of the generated secrets that data may depend on, by full name. Secret too. */
+  readonly generated: Readonly<Record<string, string>>;
   /** Declared sizes of the claims, by "NAMESPACE/NAME", for advice. */
   readonly sizes: Readonly<Record<string, string>>;
   /** The namespace of each release, in which its running containers are found. */
@@ -27,6 +29,6 @@ export interface ReleaseDataInputs {
 
 /**
  * Remembers which volumes and secrets the releases' containers have. It refuses a change that would leave a volume's data behind
- * or hide a container's files, and warns of a changed secret and of a disk that is not mounted. It changes no data on any host.
+ * or hide a container's files, and a new seed of generated secrets. It warns of another changed secret and of a disk that is not mounted. It changes no data on any host.
  */
 export class ReleaseData extends kindResource<ReleaseDataInputs>("croft:releases:ReleaseData") {}

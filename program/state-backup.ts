@@ -1,0 +1,82 @@
+/** Has the state and the project backed up when an update ends. commands/backup/after-run.ts does the work. */
+import { type ChildProcess, fork } from "node:child_process";
+import * as pulumi from "@pulumi/pulumi";
+import { GetRootResourceRequest } from "@pulumi/pulumi/proto/engine_pb";
+import type { RunEnd, RunStart } from "../commands/backup/after-run";
+import { hasPassphrase, isPassphraseExported } from "../commands/pulumi-cli";
+import { isStateKey, stateKeyPrefix, stateKeySetting } from "../commands/state-authentication";
+import type { ComponentFault } from "../components/refuse";
+import { projectFolder } from "../inventory/project";
+import type { Site } from "../inventory/site";
+import { savedState } from "../provider/stack-state";
+import { FAILED_AND_SAID_SO } from "./early-end";
+
+/** Whether the backup after a run could be verified. Pulumi keeps a passphrase to itself that was typed at its prompt. */
+export function stateKeyFaults({ backups }: Site): ComponentFault[] {
+  const workspace = { project: projectFolder(process.cwd()), env: process.env };
+  const isNeeded =
+    backups !== undefined &&
+    pulumi.runtime.getStackResource() !== undefined &&
+    hasPassphrase(pulumi.getStack(), workspace) &&
+    !isPassphraseExported(process.env);
+  if (!isNeeded || isStateKey(configuredStateKey())) return [];
+  const reason =
+    "there is no key to authenticate the backups of the state with; run " +
+    `\`pulumi config set --secret croft:${stateKeySetting}\` with the output of \`echo ${stateKeyPrefix}$(openssl rand -hex 16)\`, ` +
+    "or export PULUMI_CONFIG_PASSPHRASE";
+  return [{ path: "backups", reason }];
+}
+
+const configuredStateKey = () => new pulumi.Config("croft").get(stateKeySetting);
+
+/**
+ * Call it once, when the site is declared. The engine kills the program of a failed run, so the backup needs a process of its own.
+ * That shares the program's output, and the engine waits until this is closed.
+ * @see Plugin.Close in pkg/resource/plugin of Pulumi
+ */
+export function backUpAfterRun(site: Site): void {
+  // Under Pulumi's mocks, there is no engine.
+  if (pulumi.runtime.isDryRun() || pulumi.runtime.getStackResource() === undefined) return;
+  const stack = pulumi.getStack();
+  const startedAt = new Date().toISOString();
+  const stateKey = configuredStateKey();
+  const child = fork(require.resolve("../commands/backup/after-run"), {
+    detached: true,
+    execArgv: [],
+    serialization: "advanced",
+    stdio: ["ignore", "inherit", "inherit", "ipc"],
+  });
+  const exited = new Promise((resolve) => child.once("exit", resolve));
+  child.unref();
+  child.channel?.unref();
+  savedState(stack).then(
+    ({ time }) => send(child, { stack, site, startedAt, formerStateTime: time, stateKey }),
+    // The provider needs the state too, and fails the run with this error.
+    () => child.disconnect(),
+  );
+  whenSucceeded(async () => {
+    child.ref();
+    send(child, "succeeded");
+    if ((await exited) !== 0) process.exitCode = FAILED_AND_SAID_SO;
+  });
+}
+
+/** If the process has ended, its exit code tells. */
+function send(child: ChildProcess, message: RunStart | RunEnd): void {
+  child.send(message, () => undefined);
+}
+
+/**
+ * When Node.js first has nothing left to do, the SDK tells the engine that everything is declared. The engine answers only after its
+ * last deletion, and only if the run has succeeded. It then waits for the program, whose exit code still counts.
+ * @see SignalAndWaitForShutdown in pkg/resource/deploy/source_eval.go of Pulumi
+ */
+function whenSucceeded(work: () => Promise<void>): void {
+  const afterAnswer = (code: number) => {
+    if (code !== 0) return;
+    // The SDK takes the death of the engine for an answer too.
+    const request = new GetRootResourceRequest();
+    pulumi.runtime.getEngine()!.getRootResource(request, (error) => void (error ?? work()));
+  };
+  process.once("beforeExit", () => process.once("beforeExit", afterAnswer));
+}
