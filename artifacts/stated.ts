@@ -18,6 +18,8 @@ interface StatedContainer {
   readonly build?: object;
 }
 
+type StatedHost = Partial<Record<"class" | "architecture" | "roles", unknown>>;
+
 /** The sections in which an inventory states versions. */
 export type Stating = Pick<Site, "kubernetes" | "storage" | "monitoring" | "web"> & {
   readonly releases?: readonly {
@@ -74,6 +76,18 @@ export function wantedRows(sites: readonly Stating[]): readonly ArtifactRow[] {
 }
 
 /**
+ * What the hosts of an inventory download besides the images of releases: of its layers, its versions and their architectures.
+ * @param inventory as parsed from YAML; it may have faults
+ */
+export function neededRows(inventory: unknown): ArtifactRow[] {
+  const site = statedIn(inventory);
+  const used = architecturesOf(hostsIn(inventory));
+  return catalogue({ ...versionsOf(site), images: [] }).filter(
+    (row) => used.includes(row.architecture) && isUsedBy(site, row),
+  );
+}
+
+/**
  * The versions that each stack's inventory states. Inventories are read leniently: their faults are reported by their
  * previews, and host keys may still be missing.
  * @throws Error with the path of an inventory that is not YAML
@@ -98,15 +112,20 @@ export function imagesOfStacks(project: string): WantedImage[] {
 
 /** The architectures of an inventory's workers. @param inventory as parsed from YAML; it may have faults */
 export function workerArchitecturesIn(inventory: unknown): Architecture[] {
-  type Entries = Record<
-    string,
-    Partial<Record<"class" | "architecture" | "roles", unknown>> | null
-  > | null;
+  return architecturesOf(
+    hostsIn(inventory).filter(({ roles }) => Array.isArray(roles) && roles.includes("worker")),
+  );
+}
+
+/** Each with the fields of its class. */
+function hostsIn(inventory: unknown): StatedHost[] {
+  type Entries = Record<string, StatedHost | null> | null;
   const { hosts, classes } = (inventory ?? {}) as { hosts?: Entries; classes?: Entries };
-  const workers = Object.values(hosts ?? {})
-    .map((host) => ({ ...classes?.[String(host?.class)], ...host }))
-    .filter(({ roles }) => Array.isArray(roles) && roles.includes("worker"));
-  return architectures.filter((one) => workers.some(({ architecture }) => architecture === one));
+  return Object.values(hosts ?? {}).map((host) => ({ ...classes?.[String(host?.class)], ...host }));
+}
+
+function architecturesOf(hosts: readonly StatedHost[]): Architecture[] {
+  return architectures.filter((one) => hosts.some(({ architecture }) => architecture === one));
 }
 
 /** Each stack's inventory, as parsed from YAML. */

@@ -16,7 +16,8 @@ import { Registries, registryAt, splitReference } from "../../artifacts/registry
 import {
   chartsOfStacks,
   imagesOfStacks,
-  isUsedBy,
+  inventoriesOf,
+  neededRows,
   statedByStacks,
   wantedRows,
 } from "../../artifacts/stated";
@@ -51,8 +52,7 @@ export async function lockProject(
     );
     return learnHash(row, upstream, registries);
   };
-  const sites = statedByStacks(project);
-  const wanted = wantedRows(sites);
+  const wanted = wantedRows(statedByStacks(project));
   const learned = await learn(known, fetchHash, wanted);
   const charts = await keepCharts(project, known, chartsOfStacks(project), (chart) =>
     downloadChart(chart, registries),
@@ -77,8 +77,11 @@ export async function lockProject(
     writeFileSync(file, renderLock(rows));
   }
   const fresh = rows.filter((row) => !known.includes(row)).length;
-  // These are locked in advance where possible, so that adding their layer needs no new hashes.
-  const unused = wanted.filter((row) => !sites.some((site) => isUsedBy(site, row))).map(rowKey);
+  const needed = inventoriesOf(project).flatMap(({ inventory }) =>
+    neededRows(inventory).map(rowKey),
+  );
+  // These are locked in advance where possible, so that another layer or architecture needs no new hashes.
+  const unused = wanted.map(rowKey).filter((key) => !needed.includes(key));
   const isNeeded = (line: string) => !unused.some((key) => line.startsWith(`${key}: `));
   return {
     summary: `${file}: ${rows.length} rows, ${fresh} new`,

@@ -5,7 +5,14 @@ import { describe, expect, test } from "vitest";
 import { type ArtifactRow, catalogue } from "../../artifacts/catalogue";
 import { learn } from "../../artifacts/learn";
 import { type Fetch, Registries, splitReference, tokenUrl } from "../../artifacts/registry";
-import { isUsedBy, statedByStacks, statedIn, versionsOf, wantedRows } from "../../artifacts/stated";
+import {
+  isUsedBy,
+  neededRows,
+  statedByStacks,
+  statedIn,
+  versionsOf,
+  wantedRows,
+} from "../../artifacts/stated";
 import { clusterImagesOf, ownEtcdOf } from "../../artifacts/versions";
 
 const hash = (digit: string) => digit.repeat(64);
@@ -79,6 +86,24 @@ test("a site without storage uses neither Ceph's image nor cephadm", () => {
     catalogue().filter((row) => row.name.startsWith("ceph") && !isUsedBy(statedIn(inventory), row));
   expect(new Set(unused({}).map(({ name }) => name))).toEqual(new Set(["ceph", "cephadm"]));
   expect(unused({ storage: { version: "20.2.4" } })).toEqual([]);
+});
+
+// Broken by: looking only at a row's name, so that a mirror without arm64 or without the default version fails `lock`.
+test("a site needs only the versions that it states, for the architectures of its hosts", () => {
+  const containerdOf = (hosts: object) =>
+    neededRows({
+      classes: { pc: { architecture: "amd64" } },
+      hosts,
+      kubernetes: { version: "v1.36.8", containerd: "2.3.9" },
+    })
+      .filter(({ name }) => name === "containerd")
+      .map(({ version, architecture }) => `${version} ${architecture}`);
+  const nuc = { class: "pc" };
+  expect(containerdOf({ nuc })).toEqual(["2.3.9 amd64"]);
+  expect(containerdOf({ nuc, pi: { class: "pc", architecture: "arm64" } })).toEqual([
+    "2.3.9 amd64",
+    "2.3.9 arm64",
+  ]);
 });
 
 test("a fault in a stack's YAML is reported with the inventory's path", () => {
