@@ -27,8 +27,9 @@ interface Applied {
  * remembered here, in the one process that serves a run.
  *
  * A run that did not finish leaves in the state what the machine had then, drift included. So each resource has an output
- * with a digest of what was really applied, and if the state's inputs do not match it, the difference is attributed to
- * neither side. Storing the inputs themselves as an output would show as another difference and store each secret twice.
+ * with a digest of what was really applied. If the declaration matches it, every difference is drift. If neither the
+ * declaration nor the state's inputs do, the difference is attributed to neither side. Storing the inputs themselves as an
+ * output would show as another difference and store each secret twice.
  */
 export class DriftOrigins {
   private readonly read = new Map<string, Applied>();
@@ -131,7 +132,10 @@ export class DriftOrigins {
     declared: Properties,
     paths: readonly string[],
   ): string[] {
-    if (!isFinished(applied, onChange)) return [`${originTexts.unfinished}: ${paths.join(", ")}`];
+    if (!isFinished(applied, onChange)) {
+      const isUnchanged = applied.digest === appliedDigest(onChange, declared);
+      return [`${isUnchanged ? originTexts.drift : originTexts.unfinished}: ${paths.join(", ")}`];
+    }
     const drifted = [...differences(onChange, applied.inputs, live).keys()];
     const redeclared = [...differences(onChange, applied.inputs, declared).keys()];
     const among = (those: readonly string[]) =>
@@ -141,6 +145,14 @@ export class DriftOrigins {
       [originTexts.declaration, among(redeclared)] as const,
     ].flatMap(([cause, where]) => (where.length === 0 ? [] : [`${cause}: ${where.join(", ")}`]));
   }
+}
+
+/** The paths that an explanation attributes to drift or to an unfinished run; none for any other message. */
+export function driftedPaths(message: string): string[] {
+  const cause = [originTexts.drift, originTexts.unfinished].find((text) =>
+    message.startsWith(`${text}: `),
+  );
+  return cause === undefined ? [] : message.slice(`${cause}: `.length).trim().split(", ");
 }
 
 function isFinished({ digest, inputs }: Applied, onChange: OnChangeByInput): boolean {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { driftedPaths } from "../../provider/drift-origin";
 import { inputs, World } from "./support/world";
 
 describe("the cause of a difference", () => {
@@ -66,17 +67,35 @@ describe("the cause of a difference", () => {
   });
 
   // Broken by: taking what an unfinished run left in the state for what was once declared.
-  test("an unfinished run, if the state is not what was last applied", async () => {
+  test.each([
+    ["drift, if the declaration is the one that was last applied", inputs, drifted],
+    [
+      "unknown, if the declaration has changed too",
+      { ...inputs, size: 4 },
+      "info: left over from an unfinished run: size",
+    ],
+  ])("after a run that has left the drift in the state: %s", async (_, declared, expected) => {
     const world = new World();
     const made = await world.provider.create({ ...world.call(), inputs, preview: false });
     world.said.length = 0;
     world.live = { size: 1 };
-    const drifted = { ...inputs, size: 1 };
-    await world.provider.read({ ...world.call(), inputs: drifted, outputs: made.outputs });
+    const stored = { ...inputs, size: 1 };
+    await world.provider.read({ ...world.call(), inputs: stored, outputs: made.outputs });
     // The engine's own question, about the inputs in the state.
-    await world.diff({ ...inputs, size: 3 }, drifted);
+    await world.diff({ ...inputs, size: 3 }, stored);
     expect(world.said).toEqual([]);
-    await world.diff(drifted, inputs);
+    await world.diff(stored, declared);
+    expect(world.said).toEqual([expected]);
+  });
+
+  // Broken by: blaming the machine for the part that a failed step has applied.
+  test("an unfinished run, if a step of this resource has failed half-way", async () => {
+    const world = new World();
+    world.live = { size: 1 };
+    const stored = { ...inputs, size: 1 };
+    await world.provider.read({ ...world.call(), inputs: stored, outputs: { applied: "" } });
+    await world.diff(stored, stored);
+    await world.diff(stored, inputs);
     expect(world.said).toEqual(["info: left over from an unfinished run: size"]);
   });
 
@@ -112,3 +131,9 @@ describe("the cause of a difference", () => {
     expect(world.said).toEqual([]);
   });
 });
+
+test.each([
+  ["the machine has drifted: content, mode\n", ["content", "mode"]],
+  ["left over from an unfinished run: content", ["content"]],
+  ["the declaration has changed: content", []],
+])("the drifted paths of %j", (message, paths) => expect(driftedPaths(message)).toEqual(paths));
