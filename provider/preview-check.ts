@@ -2,6 +2,7 @@ import { changedInputs } from "./difference";
 import { containsUnknown } from "./grpc/sentinels";
 import type { Reader } from "./kind";
 import { refusalsOf, type Step, warningsOf } from "./refusal";
+import { requiringAnswers } from "./silence";
 import { UnreachableError } from "./ssh/errors";
 
 /** What a preview predicts about a step. */
@@ -18,15 +19,17 @@ export interface PreviewCheck {
 
 /**
  * Predicts what it can in one round trip. Nothing is predicted for a resource whose layer below does not exist yet.
- * @throws UnreachableError, since a host that cannot be reached cannot be converged either
+ * @throws the error of a host that could not be asked, since it cannot be converged either
  */
-export async function checkStep(reader: Reader, step: Step): Promise<PreviewCheck> {
-  const [refusals = [], warnings, found] = await Promise.all([
-    unlessMissing(() => refusalsOf(reader, step)),
-    warningsOf(reader, step),
-    step.verb === "create" ? unlessMissing(() => foundAlready(reader, step)) : undefined,
-  ]);
-  return { refusals, warnings, found };
+export function checkStep(hosts: Reader, step: Step): Promise<PreviewCheck> {
+  return requiringAnswers(hosts, async (reader) => {
+    const [refusals = [], warnings, found] = await Promise.all([
+      unlessMissing(() => refusalsOf(reader, step)),
+      warningsOf(reader, step),
+      step.verb === "create" ? unlessMissing(() => foundAlready(reader, step)) : undefined,
+    ]);
+    return { refusals, warnings, found };
+  });
 }
 
 async function foundAlready(reader: Reader, { kind, declared }: Step): Promise<string | undefined> {

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { extname, join, resolve } from "node:path";
 import type { Kind } from "../kind";
+import { requiringAnswers } from "../silence";
 
 /** A kind of any inputs: the server handles all of them alike. */
 export type AnyKind = Kind<Record<string, unknown>>;
@@ -24,14 +25,17 @@ export function findKinds(): string[] {
   );
 }
 
-/** Every kind by its type token. */
+/** Every kind by its type token. No read of theirs returns anything if a host could not be asked. */
 export async function loadKinds(): Promise<ReadonlyMap<string, AnyKind>> {
   const kinds = new Map<string, AnyKind>();
   for (const folder of findKinds()) {
     const { kind } = (await import(join(folder, file))) as { kind?: AnyKind };
     if (kind === undefined) throw new Error(`${folder}/kind exports no "kind"`);
     if (kinds.has(kind.type)) throw new Error(`${folder}: ${kind.type} is defined twice`);
-    kinds.set(kind.type, kind);
+    kinds.set(kind.type, {
+      ...kind,
+      read: (hosts, declared) => requiringAnswers(hosts, (reader) => kind.read(reader, declared)),
+    });
   }
   return kinds;
 }

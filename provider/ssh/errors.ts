@@ -36,6 +36,12 @@ export function unusable(access: HostAccess, output: string, ended?: Ending): Un
   return new UnreachableError([{ access, step, reason: `${output || end}${hint}` }]);
 }
 
+/** A host that has begun a read and not finished it. Callers treat it as unreachable. */
+export function timedOut(access: HostAccess, step: string, seconds: number): UnreachableError {
+  const reason = `no answer within ${seconds} s: it is overloaded, or a disk or mount hangs; check \`uptime\` and \`dmesg\` there, and run this again`;
+  return new UnreachableError([{ access, step, reason }]);
+}
+
 const sudoAdvice = (user: string) =>
   `allow ${user} to use sudo without a password: on Raspberry Pi OS by "sudo raspi-config nonint do_sudo_pass 1", ` +
   `elsewhere by "echo '${user} ALL=(ALL) NOPASSWD: ALL' | sudo tee /etc/sudoers.d/croft"`;

@@ -5,7 +5,7 @@ import type { Answer, Script } from "../kind";
 import { trace } from "../trace";
 import { answerOf, cpuSecondsOf } from "./answer";
 import { probeCommand } from "./boot";
-import { RemoteError, unusable } from "./errors";
+import { timedOut, unusable } from "./errors";
 import type { Pool } from "./pool";
 import { renderProbes } from "./script";
 
@@ -32,7 +32,7 @@ export class Probes {
 
   constructor(private readonly pool: Pool) {}
 
-  /** @throws UnreachableError, OfflineError; RemoteError if the host did not finish the probe */
+  /** @throws CredentialsError, OfflineError; UnreachableError, also if the host did not finish the probe */
   async ask(access: HostAccess, script: Script, waitForHost: boolean): Promise<Answer> {
     const host = JSON.stringify([
       access.address,
@@ -55,14 +55,7 @@ export class Probes {
       batch.scripts.set(key, entry);
     }
     const answer = (await batch.answers)[entry.index];
-    if (answer === undefined) {
-      throw new RemoteError(
-        access.host,
-        -1,
-        `a read was stopped, since the host finished no further probe within ${IDLE_SECONDS} s: it is overloaded, or a ` +
-          "disk or mount hangs; check `uptime` and `dmesg` there, and run this again",
-      );
-    }
+    if (answer === undefined) throw timedOut(access, "reading", IDLE_SECONDS);
     return answer;
   }
 
@@ -91,11 +84,7 @@ export class Probes {
       waitForHost,
     });
     const { files, ended } = reply;
-    if (files === undefined) {
-      const stderr = reply.stderr.trim().slice(-500);
-      if (typeof ended === "object") throw unusable(access, stderr, ended);
-      throw new RemoteError(access.host, -1, `reading: ${ended}: ${stderr}`);
-    }
+    if (files === undefined) throw unusable(access, reply.stderr.trim().slice(-500), ended);
     trace({ event: "read", host: access.host, cpuSeconds: cpuSecondsOf(files) });
     return list.map((_, i) => answerOf(files, i) as Answer);
   }

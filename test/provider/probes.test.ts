@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import type { HostAccess } from "../../provider/access";
+import { Outages } from "../../provider/ssh/outages";
 import { Pool } from "../../provider/ssh/pool";
 import { Probes } from "../../provider/ssh/probes";
 
@@ -79,4 +80,21 @@ test("a change does not wait for reads of other hosts", async () => {
     await vi.advanceTimersByTimeAsync(20);
   }
   expect(pool.trips).toEqual(["a: 1"]);
+});
+
+// Broken by: an error of another class, which each resource of the host would repeat.
+test("probes that a host has not finished are reported once", async () => {
+  const reply = { files: new Map(), stderr: "", ended: { code: 143 } };
+  vi.spyOn(pool, "exchange").mockResolvedValue(reply as never);
+  const outages = new Outages(pool);
+  const messages = ["first", "second"].map((text) =>
+    probes
+      .ask(access("a"), { text }, false)
+      .catch(async (error: unknown) => ((await outages.explain(error)) as Error).message),
+  );
+  await vi.advanceTimersByTimeAsync(30);
+  expect(await Promise.all(messages)).toEqual([
+    expect.stringContaining("a (root@a:22): reading: no answer within 120 s"),
+    "a: unreachable, as reported above",
+  ]);
 });
