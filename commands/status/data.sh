@@ -9,7 +9,7 @@
 # Fact `claims`: "NAMESPACE/NAME used" or "NAMESPACE/NAME released" for each folder in $directory. Fact `leftovers`: what restores
 # and moves have left there. Fact `sizes`: of both.
 report_claims() {
-  within "$TIMEOUT" test -d "$directory" || return 0
+  within "$TIMEOUT" test -d "$directory" || return
   claims=$(for data in "$directory"/*/*/data; do
     claim=${data%/data}
     [ -d "$data" ] || continue

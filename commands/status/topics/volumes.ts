@@ -1,5 +1,6 @@
 import {
   askedFor,
+  hasTimedOut,
   type Problem,
   releaseOfContainer,
   type Survey,
@@ -103,7 +104,7 @@ export const volumes: Topic = {
     const all = listVolumes(survey);
     const used = all.filter((volume) => volume.used);
     const isListed = planVolumes(site)
-      ? askedFor(survey, "claims").some(({ answer }) => answer)
+      ? askedFor(survey, "claims").some((asked) => !hasTimedOut(asked))
       : answered.length > 0;
     const covered = used.filter(({ coverage }) => isBackedUp(coverage)).length;
     return {
@@ -139,15 +140,22 @@ function deletedClaim({ name, claimState }: Volume, { stack }: Survey): Problem[
 }
 
 function missingData(survey: Survey): Problem[] {
-  return askedFor(survey, "local").flatMap(({ host: { name }, answer, facts }) =>
-    localVolumes(survey.site)
-      .filter(({ host }) => answer !== undefined && host === name)
+  return askedFor(survey, "local").flatMap(({ host, question, answer, facts }): Problem[] => {
+    const declared = localVolumes(survey.site).filter((volume) => volume.host === host.name);
+    // The topic of hosts reports a question without any answer.
+    if (answer === undefined || declared.length === 0) return [];
+    if (hasTimedOut({ answer })) {
+      const problem = "its local volumes cannot be listed in time";
+      const advice = "It is overloaded, or a disk hangs; check `uptime` and `dmesg` there.";
+      return [{ subject: host.name, problem, advice, timeouts: [{ host, question }] }];
+    }
+    return declared
       .filter(({ claim }) => !rows(facts["claims"]).includes(`${claim} used`))
       .map((volume) => ({
         subject: `volume ${volume.claim}`,
         ...describeMissing(volume.claim, locationOf(volume)),
-      })),
-  );
+      }));
+  });
 }
 
 function misplacedData(survey: Survey): Problem[] {

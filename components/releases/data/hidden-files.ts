@@ -18,7 +18,7 @@ export const addedMounts = (before: DataVolumes, after: DataVolumes): StoredMoun
       container !== undefined && key in before && !(mountPath in before[key]!),
   );
 
-/** Asks the workers. One that does not answer is reported by its own resources. @returns the refusal, if there is one */
+/** Asks the workers that are on, and fails if one does not answer. @returns the refusal, if there is one */
 export async function hiddenFilesFault(
   reader: Reader,
   mount: StoredMount,
@@ -35,8 +35,8 @@ export async function hiddenFilesFault(
   const answers = workers
     .filter(({ offline }) => offline !== true)
     .map(async (access) => {
-      const answer = await reader.probe(access, { text: FIND_HIDDEN, vars }).catch(() => undefined);
-      return { access, folder: answer?.stdout.trim() ?? "" };
+      const { stdout } = await reader.probe(access, { text: FIND_HIDDEN, vars });
+      return { access, folder: stdout.trim() };
     });
   const found = (await Promise.all(answers)).find(({ folder }) => folder !== "");
   if (found === undefined) return undefined;

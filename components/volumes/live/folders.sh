@@ -23,10 +23,14 @@ list_folders() {
   done
 }
 
-# Fact `folders`: "NAMESPACE/NAME CONTENT [MARK...] [LINKED_DISK]" for those of $claims that $directory has. No fact if that is unavailable.
+# Fact `folders`: "NAMESPACE/NAME CONTENT [MARK...] [LINKED_DISK]" for those of $claims that $directory has. No fact if there is no such
+# directory, and fact `hanging` instead if it does not answer.
 read_folders() {
-  listed=$(within 30 list_folders) || return 0
-  fact "folders${1:-}" "$listed"
+  listed=$(within "$LIST_SECONDS" list_folders)
+  case $? in
+    0) fact "folders${1:-}" "$listed" ;;
+    124) fact hanging "$directory" ;;
+  esac
 }
 
 # The same for all local volumes in $directory, with a fact `folders:DISK` for each disk.

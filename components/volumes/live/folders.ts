@@ -2,6 +2,7 @@ import type { HostAccess } from "../../../provider/access";
 import type { Reader, Script } from "../../../provider/kind";
 import { shellScripts } from "../../../provider/shell-file";
 import { firstThenOthers } from "../../../provider/silence";
+import { timedOut } from "../../../provider/ssh/errors";
 import { rows, words } from "../../../provider/text";
 import { leastFreeGibibytes } from "../../kubernetes/render-kubeadm";
 import { diskDirectoryName, disksFile, localDirectory } from "./local-disk";
@@ -11,6 +12,7 @@ export const folderConstants = {
   LOCAL_DIRECTORY: localDirectory,
   DISK_DIRECTORY: diskDirectoryName,
   DISKS_FILE: disksFile,
+  LIST_SECONDS: 30,
   RESERVED_MEBIBYTES: leastFreeGibibytes * 1024,
   // Numeric user IDs belong to the image, whatever the hosts call them. A database can change a file twice in a second without
   // changing its size, so times are compared to the nanosecond.
@@ -38,7 +40,7 @@ export interface Folder {
   readonly disk?: string;
 }
 
-/** By location and "NAMESPACE/NAME". A location is absent if its directory could not be read. */
+/** By location and "NAMESPACE/NAME". A location is absent if it has no directory, if its host is offline, or if it is shared storage that hangs. */
 export type Folders = ReadonlyMap<Location, ReadonlyMap<string, Folder>>;
 
 /** Where to look. */
@@ -73,28 +75,32 @@ export function parseFolders(fact: string | undefined): Map<string, Folder> {
   );
 }
 
-/** Finds the folders of these claims on shared storage, and those of all local volumes. */
+/**
+ * Finds the folders of these claims on shared storage, and those of all local volumes.
+ * @throws UnreachableError or CredentialsError if a host that should be on cannot be asked, or one of its disks hangs
+ */
 export async function findFolders(
   reader: Reader,
   { directory, volumeHosts, workers }: Locations,
   claims: readonly string[],
 ): Promise<Folders> {
   const online = (hosts: readonly HostAccess[]) => hosts.filter(({ offline }) => offline !== true);
-  const ask = async (host: HostAccess, script: Script) =>
-    (await reader.probe(host, script).catch(() => undefined))?.facts ?? {};
   const shared = firstThenOthers(
     online(volumeHosts),
-    async (host) => (await ask(host, foldersProbe(directory, claims)))["folders"],
+    async (host) => (await reader.probe(host, foldersProbe(directory, claims))).facts["folders"],
     (fact) => fact !== undefined,
   ).then((facts) => [[sharedStorage, facts.find((fact) => fact !== undefined)] as const]);
-  const local = online(workers).map(async (access) =>
-    Object.entries(
-      await ask(access, {
-        text: foldersScript("read_local_folders"),
-        vars: { directory: localDirectory },
-      }),
-    ).map(([name, fact]) => [name.replace("folders", access.host), fact] as const),
-  );
+  const local = online(workers).map(async (access) => {
+    const { facts } = await reader.probe(access, {
+      text: foldersScript("read_local_folders"),
+      vars: { directory: localDirectory },
+    });
+    if (facts["hanging"] !== undefined)
+      throw timedOut(access, `listing ${facts["hanging"]}`, folderConstants.LIST_SECONDS);
+    return Object.entries(facts).map(
+      ([name, fact]) => [name.replace("folders", access.host), fact] as const,
+    );
+  });
   const all = (await Promise.all([shared, ...local])).flat();
   return new Map(
     all.flatMap(([location, fact]) => (fact === undefined ? [] : [[location, parseFolders(fact)]])),

@@ -333,6 +333,16 @@ describe("a local volume", () => {
       "node2 has a copy of it (2.0 MiB)",
     ]);
   });
+
+  test("is not called missing if its disk does not answer", () => {
+    const { attention } = report(
+      { all, node1: { local: answer({}, { code: 124 }) } },
+      siteWith(wiki),
+    );
+    expect(attention.map(({ problem }) => problem)).toEqual([
+      "its local volumes cannot be listed in time",
+    ]);
+  });
 });
 
 test.each([

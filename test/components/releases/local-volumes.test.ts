@@ -8,7 +8,7 @@ import type { ReleaseDataInputs } from "../../../components/releases/kinds/relea
 import { kind as folders } from "../../../components/volumes/kinds/local-volumes/kind";
 import { planLocalVolumes } from "../../../components/volumes/plan";
 import type { HostAccess } from "../../../provider/access";
-import type { Script, Session } from "../../../provider/kind";
+import type { Reader, Script, Session } from "../../../provider/kind";
 import { ancestors } from "../../support/graph";
 import { has } from "../../support/prerequisites";
 import { documentOf, recordingOf, siteOf } from "../../support/stacks";
@@ -187,6 +187,41 @@ describe("the folder", () => {
     expect((await folders.read(session, plan("b")))!.warnings).toEqual([
       expect.stringContaining(`b has no folder /srv/croft-local/${claim}/data, so its pod waits`),
     ]);
+  });
+
+  // Broken by: taking a timeout for a missing directory, and advising to start empty.
+  test("is not called missing if its disk hangs", async () => {
+    const shell = new StandInHost({ find: "/bin/sleep 10" }, { "volumes/a/b/data/table": "" });
+    const directory = join(shell.folder, "volumes");
+    const hanging: Reader = {
+      probe: (access, { text }) =>
+        shell.probe(access, {
+          text: text.replace(/^LIST_SECONDS=.*/m, "LIST_SECONDS=1"),
+          vars: { directory },
+        }),
+    };
+    await expect(folders.read(hanging, plan("b"))).rejects.toThrow(
+      `listing ${directory}: no answer within 30 s`,
+    );
+  });
+
+  // Broken by: catching the probe's error, so that the run would start the container on an empty volume.
+  test("is not put over a container's files because their host does not answer", async () => {
+    const volumes = { "/data": { size: "1Gi", local: true } };
+    const live = await guarding(inventory("b"));
+    const wiki = {
+      image,
+      host: "b",
+      volumes: { ...volumes, "/more": { size: "1Gi", local: true } },
+    };
+    const declared = await guarding(inventory("b", { releases: { wiki } }));
+    const { session } = hostsWith(filled("b"));
+    const failure = new Error("no answer");
+    const failing: Reader = {
+      probe: (access, script) =>
+        script.vars?.["mount_path"] ? Promise.reject(failure) : session.probe(access, script),
+    };
+    await expect(guard.refuse!(failing, declared, live)).rejects.toBe(failure);
   });
 
   test("is erased only once no release declares it", async () => {

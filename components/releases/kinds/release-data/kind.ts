@@ -95,13 +95,12 @@ async function removeMarks(session: Session, news: ReleaseDataInputs, olds: Rele
   }
 }
 
-/** A host that does not answer is reported by its own resources. */
 async function unmountedWarnings(reader: Reader, inputs: ReleaseDataInputs): Promise<string[]> {
   const warnings = inputs.workers.map(async (access) => {
     const awaited = inputs.awaited.filter(({ host }) => host === access.host);
     if (awaited.length === 0 || access.offline === true) return [];
-    const answer = await reader.probe(access, unmountedProbe(awaited)).catch(() => undefined);
-    return unmountedProblems(awaited, answer?.stdout).map(
+    const { stdout } = await reader.probe(access, unmountedProbe(awaited));
+    return unmountedProblems(awaited, stdout).map(
       ({ subject, problem, advice }) => `${subject}: ${problem}. ${advice}`,
     );
   });
