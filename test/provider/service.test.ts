@@ -90,6 +90,14 @@ test.each([
   expect(liveService(answer, service)?.active).toBe(active);
 });
 
+// Broken by: ignoring the failure of `systemctl show`, so that the run would restart every service of the host.
+test("a systemd that does not answer is an error, and no stopped service", () => {
+  const stderr = "Failed to get properties: Connection timed out\n";
+  expect(() => liveService({ code: 0, stdout: "", stderr, facts: {} }, service)).toThrow(
+    "asking systemd: Failed to get properties: Connection timed out",
+  );
+});
+
 test("a service that Croft has not started shows only that", () =>
   expect(seen("configuration 1050.5 e1  -\n", service, "{")).toEqual({
     unit: "not started since its definition changed",

@@ -1,12 +1,19 @@
 import type { Answer } from "../../kind";
+import { UnreachableError } from "../../ssh/errors";
 import { rows } from "../../text";
 import { parseRecord, type ServiceRecord, startedWith } from "./record";
 import type { ServiceInputs } from "./resource";
 
-/** The service as its host has it; undefined when there is no such unit. */
+/**
+ * The service as its host has it; undefined when there is no such unit.
+ * @throws UnreachableError if systemd does not answer, since every service would then seem to be stopped
+ */
 export function liveService(answer: Answer, declared: ServiceInputs): ServiceInputs | undefined {
   const { facts } = answer;
   const shown = showProperties(answer.stdout);
+  const reason = rows(answer.stderr).find((row) => row.includes("timed out"));
+  if (shown["LoadState"] === undefined && reason !== undefined)
+    throw new UnreachableError([{ access: declared.access, step: "asking systemd", reason }]);
   const text = facts["text"];
   const enablement = facts["enablement"] ?? "";
   if (shown["LoadState"] === "not-found" && enablement === "" && text === undefined) {

@@ -96,6 +96,11 @@ test.each([
   });
 });
 
+test("Secrets that were plain do not count as encrypted while etcd does not answer", async () => {
+  const inputs = { cluster: "lab", members: [access("a")], secrets: "some are not encrypted" };
+  expect(await encryptedSecrets.read(new FakeSession({ a: {} }), inputs)).toEqual({ inputs });
+});
+
 // Broken by: restarting the kubelets of all workers at once, as the engine would.
 test("options that fail on one worker reach no other", async () => {
   // Running a script fails on a host without an entry.

@@ -49,6 +49,7 @@ export const kind: Kind<EncryptedSecretsInputs> = {
         (await reader.probe(access, { ...read, vars }).catch(() => undefined))?.facts["stored"],
       (stored) => stored !== undefined,
     );
+    if (answers.every((stored) => stored === undefined)) return { inputs: declared };
     const secrets = answers.includes("plain") ? "some are not encrypted" : allEncrypted.secrets;
     return { inputs: { ...declared, secrets } };
   },

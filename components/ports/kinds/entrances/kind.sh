@@ -6,9 +6,11 @@ list_services() {
   use_admin_kubeconfig
   [ -n "$(member)" ] || { fact outside yes; exit 0; }
   services=$(kubectl_with_timeout -n "$namespace" get services -o json)
+  placed=
+  [ -z "$placement" ] || placed=$(kubectl_with_timeout -n "$namespace" get endpointslices \
+    -o 'jsonpath={range .items[*]}{.metadata.labels.kubernetes\.io/service-name} {.endpoints[*].nodeName}{"\n"}{end}')
   fact services "$services"
-  [ -z "$placement" ] || kubectl_with_timeout -n "$namespace" get endpointslices \
-    -o 'jsonpath={range .items[*]}{.metadata.labels.kubernetes\.io/service-name} {.endpoints[*].nodeName}{"\n"}{end}' | factf placed
+  fact placed "$placed"
 }
 
 # Replaced and not applied, which would keep ports that somebody has added. The API ignores the status in both.
