@@ -24,9 +24,10 @@ export const diff: Handler<"diff"> = async (run, call) => {
   let live = call.oldInputs;
   let diffs = compare(live);
   if (run.origins.mayHaveMissed(urn, onChange, news, diffs) && !containsUnknown(news)) {
-    const found = await run.operations
-      .read(call, news, (session) => kind.read(session, news))
-      .catch(() => undefined);
+    // Caught inside, since an outage that leaves the operation counts as reported.
+    const found = await run.operations.read(call, news, (session) =>
+      kind.read(session, news).catch(() => undefined),
+    );
     live = found?.inputs ?? live;
     run.reread.set(urn, live);
     diffs = compare(live);

@@ -5,7 +5,7 @@ import type {
   OpType,
   StepEventMetadata,
 } from "@pulumi/pulumi/automation";
-import { originTexts, related } from "../../../provider/drift-origin";
+import { driftedPaths, originTexts, related } from "../../../provider/drift-origin";
 import { sameValue } from "../../../provider/grpc/detailed-diff";
 import type { Properties } from "../../../provider/kind";
 import { isAdoption } from "../../../provider/preview-check";
@@ -117,9 +117,8 @@ export function stepOf(
   const { op, urn, type, old } = metadata;
   const state = metadata.new ?? old;
   const paths = pathsOf(metadata);
-  // Such a run has written the drift into the state, so the refresh finds none.
-  const isUnfinished = notes.some((note) => note.startsWith(originTexts.unfinished));
-  const hasDrifted = (path: string) => refreshed?.some((other) => related(path, other));
+  // A failed run has written the drift into the state, so the refresh finds none, and only the provider names it.
+  const drift = [...(refreshed ?? []), ...notes.flatMap(driftedPaths)];
   return {
     op,
     urn,
@@ -131,7 +130,7 @@ export function stepOf(
     live: old?.inputs ?? undefined,
     outputs: old?.outputs ?? {},
     paths,
-    drifted: isUnfinished ? paths : paths.filter(hasDrifted),
+    drifted: paths.filter((path) => drift.some((other) => related(path, other))),
     isMissing: op === "create" && refreshed !== undefined,
     details: notes.filter((note) => !isOrigin(note) && !isAdoption(note)).flatMap(rows),
     adoption: notes.find(isAdoption),

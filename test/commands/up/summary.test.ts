@@ -26,6 +26,7 @@ test("drift has a line diff, also after an unfinished run, and an edit of the in
   expect(await summary(about(edited, "left over from an unfinished run: content"), edited)).toEqual(
     lines,
   );
+  expect(await summary(about(edited, "the machine has drifted: content"), edited)).toEqual(lines);
   expect(await summary(edited)).toEqual(lines.slice(0, 1));
 });
 
