@@ -227,7 +227,7 @@ export class Datacentre extends pulumi.ComponentResource {
 
     if (site.ups !== undefined) new UpsShutdown("ups", { site, hosts, mesh, secrets }, within);
 
-    if (kubernetes) record.declare(this);
+    if (kubernetes) record.declare(this, provider ? kubernetes.superKubeconfig : undefined);
 
     this.hosts = hosts;
     this.releases = releases?.ready ?? new Map();

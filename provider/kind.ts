@@ -154,7 +154,7 @@ export interface Kind<I extends object> extends Describer<I> {
   refuse?(reader: Reader, declared: I, live?: I): readonly string[] | Promise<readonly string[]>;
   /**
    * What the user should know before `create` or `update`, one sentence each. Only reads. The preview and the run both print
-   * them, and neither fails if this does.
+   * them, and neither fails if this does, except that the preview fails for a host that cannot be asked.
    * @param live as for `refuse`
    */
   warn?(reader: Reader, declared: I, live?: I): Promise<readonly string[]>;

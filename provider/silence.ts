@@ -1,4 +1,5 @@
 import type { Reader } from "./kind";
+import { NotOwnedError } from "./ownership/ownership";
 import { OfflineError } from "./ssh/errors";
 
 /**
@@ -43,7 +44,7 @@ export async function requiringAnswers<T>(
   const failures: unknown[] = [];
   const probe: Reader["probe"] = (access, script) =>
     reader.probe(access, script).catch((error: unknown) => {
-      if (!(error instanceof OfflineError)) failures.push(error);
+      if (error instanceof NotOwnedError || !(error instanceof OfflineError)) failures.push(error);
       throw error;
     });
   return work({ probe }).finally(() => {

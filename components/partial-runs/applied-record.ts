@@ -18,10 +18,11 @@ export class AppliedRecord {
     return undefined;
   };
 
-  /** It gets no dependencies, since Pulumi would then refuse each targeted run that deletes one of them. */
-  declare(parent: pulumi.Resource): void {
+  /** It does not depend on them, since Pulumi would then refuse each targeted run that deletes one of them. */
+  declare(parent: pulumi.Resource, kubeconfig: pulumi.Output<string> | undefined): void {
     const registered = this.shared.map(({ urn }) => new Promise((resolve) => urn.apply(resolve)));
     const dependsOn = Promise.all(registered).then(() => []);
-    new AppliedSite("site", planFingerprints(this.site), { parent, dependsOn });
+    const inputs = { ...planFingerprints(this.site), ...(kubeconfig && { kubeconfig }) };
+    new AppliedSite("site", inputs, { parent, dependsOn });
   }
 }

@@ -4,6 +4,7 @@ import { sentenceOf } from "../description";
 import { changedInputs } from "../difference";
 import { appliedDigest } from "../drift-origin";
 import type { OperationCall } from "../grpc/handlers";
+import type { Properties } from "../kind";
 import { NotOwnedError } from "../ownership/ownership";
 import { releaseHost } from "../ownership/record";
 import { keepingPart, withFormer } from "../partial-state";
@@ -36,7 +37,9 @@ export const create: Handler<"create"> = async (run, call) => {
 export const update: Handler<"update"> = async (run, call) => {
   const kind = run.kindOf(call.type);
   const { news } = call;
-  const live = run.reread.get(call.urn) ?? call.oldInputs;
+  const found = run.reread.get(call.urn) ?? call.oldInputs;
+  const ownership = run.operations.ownershipOf(call.urn);
+  const live = withOffline(found, await ownership.knownObstacles(accessesIn(found), false));
   const step = { kind, verb: "update", declared: news, live } as const;
   if (call.preview) {
     await previewStep(run, call, step);
@@ -60,16 +63,10 @@ export const remove: Handler<"delete"> = async (run, call) => {
   const forget = (reason: string) =>
     run.warn(call, `${reason}, so this stack only forgets what it had there`);
   const accesses = accessesIn(current);
-  const lost = new Map<string, HostAccess>();
-  for (const access of accesses) {
-    const reason = await run.operations.ownershipOf(call.urn).knownObstacle(access);
-    if (reason === undefined) continue;
-    forget(reason);
-    lost.set(access.host, { ...access, offline: true });
-  }
+  const lost = await run.operations.ownershipOf(call.urn).knownObstacles(accesses, true);
+  for (const reason of lost.values()) forget(reason);
   if (accesses.length > 0 && lost.size === accesses.length) return;
-  // The other hosts still have to let a lost one go, as they do with one that is offline.
-  const inputs = replaceAccess(current, lost);
+  const inputs = withOffline(current, lost);
   await run.operations.change(call, "delete", inputs, async (session) => {
     session.progress(sentenceOf(kind, "delete", inputs));
     try {
@@ -78,7 +75,9 @@ export const remove: Handler<"delete"> = async (run, call) => {
     } catch (error) {
       if (error instanceof NotOwnedError) return forget(error.message);
       if (!(error instanceof OfflineError)) throw error;
-      const offline = error.hosts.filter((host) => !lost.has(host));
+      const offline = error.hosts.filter(
+        (name) => ![...lost.keys()].some(({ host }) => host === name),
+      );
       for (const host of offline) {
         const sentence = () => sentenceOf(kind, "delete", inputs);
         const stopped = error.state === "stopped";
@@ -89,6 +88,12 @@ export const remove: Handler<"delete"> = async (run, call) => {
     }
   });
 };
+
+/** The other hosts let one go that is no longer this stack's, as they do with one that is offline. */
+function withOffline(inputs: Properties, lost: ReadonlyMap<HostAccess, string>): Properties {
+  const offline = [...lost.keys()].map((access) => ({ ...access, offline: true }));
+  return replaceAccess(inputs, new Map(offline.map((access) => [access.host, access])));
+}
 
 /** A host that is off can still be forgotten. It keeps its record, so the next stack needs a consent. */
 async function release(session: HostSession, access: HostAccess): Promise<void> {

@@ -72,10 +72,18 @@ export class Ownership {
     if (reason !== undefined) throw new NotOwnedError(access.host, reason);
   }
 
-  /** Why nothing may be deleted from a host that has been asked already; undefined if something may. */
-  async knownObstacle(access: HostAccess): Promise<string | undefined> {
-    const record = await this.records.get(keyOf(access))?.catch(() => undefined);
-    return record && this.obstacle({ access, record }, true);
+  /** Of the hosts that have been asked already, those that `admit` refuses, each with the reason. */
+  async knownObstacles(
+    accesses: readonly HostAccess[],
+    isDeletion: boolean,
+  ): Promise<Map<HostAccess, string>> {
+    const obstacles = new Map<HostAccess, string>();
+    for (const access of accesses) {
+      const record = await this.records.get(keyOf(access))?.catch(() => undefined);
+      const reason = record && (await this.obstacle({ access, record }, isDeletion));
+      if (reason !== undefined) obstacles.set(access, reason);
+    }
+    return obstacles;
   }
 
   /** Makes a host this stack's, unless it is already. Its other resources wait for that, so a run that is killed can continue. */

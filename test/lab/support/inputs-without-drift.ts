@@ -212,6 +212,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   "croft:partial-runs:AppliedSite": {
     releases: "digests of the inventory, which only the state has",
     site: "a digest of the inventory, which only the state has",
+    kubeconfig: "how it reaches the API",
   },
   "croft:releases:ReleaseCheck": {
     release: identity,
