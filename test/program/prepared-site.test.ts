@@ -16,7 +16,7 @@ function commandsFor(text: string, secrets = secretsOf({})): string[] {
     preparedSite(examined(text), secrets);
     return [];
   } catch (error) {
-    return (error as Error).message.match(/(?<=npx croft )[^`"]+/g)!;
+    return (error as Error).message.match(/(?<=npx croft )(?!restore)[^`"]+|(?<=pulumi )config set[^`]+/g)!;
   }
 }
 
@@ -24,8 +24,8 @@ test("the first preview of pi names its host keys, its lock file and its secrets
   expect(commandsFor(readFileSync("stacks/pi.yaml", "utf8"))).toEqual([
     ...["pi1", "pi2", "pi3", "pi4"].map((host) => `trust --stack STACK ${host}`),
     "lock",
-    "preview",
-    "secret set backupPassphrase",
+    "config set --secret croft:secretSeed",
+    "config set --secret croft:backupPassphrase",
     "secret set grafanaPassword",
   ]));
 

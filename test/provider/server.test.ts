@@ -224,10 +224,10 @@ test("Update gets the names of changed inputs, and none if a failed step is repe
   expect(world.changed).toEqual([["size"], []]);
 });
 
-test("an unknown kind is an error that lists the existing ones", () => {
+test("an unknown kind is an error that lists the existing ones", async () => {
   const { provider } = new World();
   const call = { ...new World().call(), type: "croft:test:Thong" };
-  expect(() =>
+  await expect(
     provider.check({ ...call, olds: {}, news: {}, randomSeed: new Uint8Array() }),
-  ).toThrow("this provider has no croft:test:Thong; it has croft:test:Thing");
+  ).rejects.toThrow("this provider has no croft:test:Thong; it has croft:test:Thing");
 });

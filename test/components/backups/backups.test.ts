@@ -231,7 +231,7 @@ test("children of a host, and what they wait for", async () => {
 
 test("without a passphrase, nothing is changed", async () => {
   await expect(record(datacentre(site))).rejects.toThrow(
-    /backups: there is no passphrase .* run `npx croft secret set backupPassphrase`/,
+    /backups: there is no passphrase .* run `pulumi config set --secret croft:backupPassphrase`/,
   );
 });
 

@@ -43,5 +43,5 @@ test.each([
   const { host, first, reseeded } = await siteWith(files, more);
   expect(await kind.refuse!(host, reseeded, first)).toEqual([]);
   await kind.update(host, first, reseeded, ["generated"]);
-  expect(host.text("croft/generated/wiki.password")).toBe("another\n");
+  expect(host.text("generated/wiki.password")).toBe("another\n");
 });
