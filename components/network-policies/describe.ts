@@ -1,6 +1,7 @@
 import { parse } from "yaml";
 import type { Describer, Description } from "../../provider/description";
 import { kind as addon } from "../kubernetes/kinds/kubernetes-addon/kind";
+import type { NodePeers } from "../kubernetes/kinds/kubernetes-addon/node-peers";
 import type { AddonInputs } from "../kubernetes/kinds/kubernetes-addon/resource";
 import type { FromApi, networking } from "../kubernetes/live/api/types";
 import type { LayerDescribers } from "../plugin-descriptions";
@@ -9,7 +10,7 @@ import { traefik } from "../web/render";
 import { releaseOfPolicies } from "./render-policies";
 
 type Policy = FromApi<networking.v1.NetworkPolicySpec>;
-type Peer = FromApi<networking.v1.NetworkPolicyPeer>;
+type Peer = FromApi<networking.v1.NetworkPolicyPeer> | NodePeers;
 type Port = FromApi<networking.v1.NetworkPolicyPort>;
 
 const policies: Describer<AddonInputs> = {
@@ -64,9 +65,11 @@ function allowedBy(peers: readonly Peer[] | undefined, ports: readonly Port[] | 
   );
 }
 
-function describePeer({ ipBlock, namespaceSelector, podSelector }: Peer): string {
+function describePeer(peer: Peer): string {
+  if ("nodeAddressesIn" in peer) return "the nodes";
+  const { ipBlock, namespaceSelector, podSelector } = peer;
   if (ipBlock?.except) return "addresses outside the pod network";
-  // Those of the nodes' bridges and tunnels are hundreds of pairs of addresses.
+  // A state may have the nodes' addresses in their long form, as hundreds of pairs.
   if (ipBlock) return /\/(31|127)$/.test(ipBlock.cidr!) ? "the nodes" : ipBlock.cidr!;
   const release = podSelector?.matchLabels?.[releaseLabel];
   if (release !== undefined) return `the release ${release}`;

@@ -1,7 +1,6 @@
-import ipaddr from "ipaddr.js";
-import { bits, parseNetwork } from "../../inventory/network";
 import { isIpv6 } from "../host/forwarding";
 import { tunnelEntryPoint } from "../kubernetes/ingress-class";
+import type { NodePeers } from "../kubernetes/kinds/kubernetes-addon/node-peers";
 import { podLabel, podLabels, releaseLabel } from "../releases/containers/containers";
 import { traefik } from "../web/render";
 import type { EgressPlan, PolicyPlan, ReleasePods } from "./plan";
@@ -24,7 +23,7 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
   const from = [
     ...plan.clients.map(peerOf),
     ...(plan.fromTraefik ? [traefikPods] : []),
-    ...(plan.fromNodes ? nodeBlocks(podNetwork) : []),
+    ...(plan.fromNodes ? nodePeers(podNetwork) : []),
   ];
   return [
     policy(release, {
@@ -34,7 +33,7 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
         ...without(podLabel, hostPods),
       },
       policyTypes: ["Ingress", ...(egress ? ["Egress"] : [])],
-      ingress: [{ from }, ...(scraped ? [{ from: nodeBlocks(podNetwork), ports: scraped }] : [])],
+      ingress: [{ from }, ...(scraped ? [{ from: nodePeers(podNetwork), ports: scraped }] : [])],
       ...(egress && { egress: egressRules(egress, podNetwork) }),
     }),
     ...Object.entries(plan.exposed).map(([pod, ports]) =>
@@ -96,17 +95,8 @@ const block = (cidr: string) => ({ ipBlock: { cidr } });
 
 const everything = (podNetwork: string) => (isIpv6(podNetwork) ? "::/0" : "0.0.0.0/0");
 
-/**
- * The sources of a node's own connections to pods: any of its addresses, and the first two of its part of the pod network,
- * which flannel's tunnel and the bridge have. Parts are handed out in order, and which one a node gets is not known here.
- */
-function nodeBlocks(podNetwork: string) {
-  const { address, prefix } = parseNetwork(podNetwork)!;
-  const partPrefix = isIpv6(podNetwork) ? 64 : 24;
-  const parts = Array.from({ length: 2 ** Math.min(partPrefix - prefix, 8) }, (_, part) => {
-    const bytes = address.toByteArray();
-    bytes[partPrefix / 8 - 1]! += part;
-    return block(`${ipaddr.fromByteArray(bytes).toString()}/${bits(address) - 1}`);
-  });
-  return [{ ipBlock: { cidr: everything(podNetwork), except: [podNetwork] } }, ...parts];
-}
+/** The sources of a node's own connections to pods: any of its addresses, also those in the pod network. */
+const nodePeers = (podNetwork: string) => [
+  { ipBlock: { cidr: everything(podNetwork), except: [podNetwork] } },
+  { nodeAddressesIn: podNetwork } satisfies NodePeers,
+];

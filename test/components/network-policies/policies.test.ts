@@ -1,5 +1,7 @@
 /** The policies that an inventory leads to. That they admit and drop connections is shown in test/lab/network/isolation. */
 import { expect, test } from "vitest";
+import { parse, stringify } from "yaml";
+import { expandNodePeers } from "../../../components/kubernetes/kinds/kubernetes-addon/node-peers";
 import { planPolicies } from "../../../components/network-policies/plan";
 import { renderPolicies } from "../../../components/network-policies/render-policies";
 import { fingerprintOf } from "../../../components/ports/plan";
@@ -8,10 +10,16 @@ import { image, inventory, page } from "./inventory";
 
 const plansOf = (...args: Parameters<typeof inventory>) => planPolicies(siteOf(inventory(...args)));
 
+/** As the API gets them. */
+const applied = (...args: Parameters<typeof renderPolicies>) =>
+  renderPolicies(...args).map(
+    (policy) => parse(expandNodePeers(stringify(policy))) as typeof policy,
+  );
+
 function rendered(release: string, ...args: Parameters<typeof inventory>) {
   const site = siteOf(inventory(...args));
   const plan = planPolicies(site).find((it) => it.release === release)!;
-  return renderPolicies(plan, site.kubernetes!.podNetwork);
+  return applied(plan, site.kubernetes!.podNetwork);
 }
 
 const inNamespace = (name: string) => ({
@@ -187,7 +195,7 @@ test("the nodes, whose API servers pass on the scrapes, reach only the port of `
   const [release] = site.releases;
   const programs = [{ ...release!.programs![0]!, metrics: { port: 9100, path: "/metrics" } }];
   const [plan] = planPolicies({ ...site, releases: [{ ...release!, programs }] });
-  expect(renderPolicies(plan!, "10.244.0.0/16")[0]!.spec).toMatchObject({
+  expect(applied(plan!, "10.244.0.0/16")[0]!.spec).toMatchObject({
     ingress: [
       { from: [podsOf("app"), inNamespace("croft-web")] },
       { from: expect.arrayContaining([block("10.244.1.0/31")]), ports: [tcp(9100)] },

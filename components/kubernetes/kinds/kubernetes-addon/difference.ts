@@ -1,6 +1,7 @@
 import { parse, stringify } from "yaml";
 import { isMapping } from "../../../../inventory/is-mapping";
 import type { Metadata } from "../../live/api/types";
+import { contractNodePeers, expandNodePeers } from "./node-peers";
 
 /**
  * The live objects: the declared text if the API finds no difference, and no entry for a missing object. An object that
@@ -30,7 +31,8 @@ export function liveObjects(
         ];
       const object = objects.get(key);
       if (object === undefined) return [];
-      const shown = stringify(project(parse(text), object), {
+      const projected = project(parse(expandNodePeers(text)), object);
+      const shown = stringify(contractNodePeers(projected, text), {
         lineWidth: 0,
         aliasDuplicateObjects: false,
       });

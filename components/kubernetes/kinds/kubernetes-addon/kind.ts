@@ -10,6 +10,7 @@ import { readyControlPlane, controlPlaneStatuses } from "../../live/membership/m
 import { outlivedPods, restartOutlived } from "../../live/pods/outlived";
 import { nodeConstants } from "../../live/shell";
 import { liveObjects } from "./difference";
+import { expandNodePeers } from "./node-peers";
 import type { AddonInputs } from "./resource";
 
 const flags = "--server-side --force-conflicts --field-manager=croft -f -";
@@ -158,7 +159,7 @@ function live(
 }
 
 function documents({ objects, order }: Pick<AddonInputs, "objects" | "order">): string {
-  return order.map((key) => objects[key] ?? "").join("---\n");
+  return order.map((key) => expandNodePeers(objects[key] ?? "")).join("---\n");
 }
 
 /** Workloads among the objects, "DaemonSet/kube-flannel", by the service account of their pods, "NAMESPACE/ACCOUNT". */

@@ -7,7 +7,7 @@ export interface AddonInputs {
   readonly addon: string;
   /** Control planes; any healthy one applies the objects. */
   readonly members: readonly HostAccess[];
-  /** YAML of each object by "Kind name" or "Kind namespace/name", applied in the order of `order`. */
+  /** YAML of each object by "Kind name" or "Kind namespace/name", applied in the order of `order`. It may have `NodePeers`. */
   readonly objects: Readonly<Record<string, string>>;
   /** Keys of `objects`. */
   readonly order: readonly string[];
