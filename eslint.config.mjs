@@ -17,6 +17,8 @@ const allowed = {
     "components/layers",
     "commands/device-passwords",
   ],
+  // A layer may describe a resource better than its kind does.
+  "provider/main": ["provider", "components/describers"],
   provider: ["inventory", "devices"],
   components: site,
   "commands/subcommands": ["commands", "lab/main"],
@@ -111,6 +113,7 @@ const layers = [
     "validate-lock",
     "validate-secrets",
     "partial-runs",
+    "effect-warnings",
     "datacentre",
   ],
 ];

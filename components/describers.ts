@@ -1,7 +1,8 @@
 /** Finds what describes the changes of a resource. */
-import type { Describer, Description } from "../provider/description";
+import type { Describer, Describers, Description } from "../provider/description";
 import type { Properties } from "../provider/kind";
-import { loadKinds } from "../provider/kinds/registry";
+import { type AnyKind, loadKinds } from "../provider/kinds/registry";
+import { typesIn } from "../provider/urn";
 import { policiesDescribers } from "./network-policies/describe";
 import type { DatacentreOutputs, Opening } from "./outputs";
 import { type LayerDescribers, pluginDescriber } from "./plugin-descriptions";
@@ -35,13 +36,12 @@ function describeOpening(address: string, { purpose, login }: Opening): Descript
   return { subject, verb: "open", object, effect: "exposes" };
 }
 
-/** @param parent the type of the component that declares the resource */
-export type Describers = (type: string, parent: string) => Describer<Properties>;
-
-export async function loadDescribers(): Promise<Describers> {
-  const kinds = await loadKinds();
-  return (type, parent) => {
+export function describersOf(kinds: ReadonlyMap<string, AnyKind>): Describers {
+  return (urn) => {
+    const [type = "", parent = ""] = typesIn(urn).reverse();
     const own = type === "croft:index:Datacentre" ? datacentre : ofLayers[parent]?.[type];
     return (own as Describer<Properties> | undefined) ?? kinds.get(type) ?? pluginDescriber(type);
   };
 }
+
+export const loadDescribers = async (): Promise<Describers> => describersOf(await loadKinds());

@@ -1,4 +1,5 @@
 /** How a resource says what a step does. Previews group these descriptions, and the provider uses them for progress and errors. */
+import { nameIn } from "./urn";
 
 export type Operation = "create" | "update" | "delete";
 
@@ -44,6 +45,9 @@ export interface Description {
   readonly isComplete?: boolean;
 }
 
+/** @param urn of the resource, whose layer may describe it better than its type does */
+export type Describers = (urn: string) => Describer<Record<string, unknown>>;
+
 /** Every kind is one. A layer has others for the resources that it takes from plugins or from lower layers. */
 export interface Describer<I> {
   /** Pure. The first description is of the step as a whole. */
@@ -59,6 +63,46 @@ export interface Describer<I> {
 
 /** The subject of a resource that is on one host. */
 export const onHost = ({ host }: { readonly host: string }): Subject => ({ host });
+
+/** What is known of a step before the engine has compared its inputs. */
+export interface EarlyStep extends Pick<Change<Record<string, unknown>>, "inputs" | "live"> {
+  readonly op: Operation | "replace";
+  readonly urn: string;
+}
+
+/**
+ * The descriptions of a step. Only their subjects and effects are exact, which follow from the inputs alone.
+ * @param warn is told if there are none because of an error, which must not stop a run
+ */
+export function describeEarly(
+  { op, urn, inputs, live }: EarlyStep,
+  describers: Describers,
+  warn: (text: string) => void,
+): Description[] {
+  const isReplacement = op === "replace";
+  const change = { isReplacement, name: nameIn(urn), live, paths: [], drifted: [], details: [] };
+  try {
+    return (isReplacement ? (["delete", "create"] as const) : [op]).flatMap((half) =>
+      describers(urn).describe({ ...change, op: half, inputs: half === "delete" ? live! : inputs }),
+    );
+  } catch (error) {
+    warn(
+      `Croft cannot tell whether ${change.name} destroys data or exposes something: ${String(error)}`,
+    );
+    return [];
+  }
+}
+
+export const effectLabels = { destroys: "DESTROYS DATA", exposes: "EXPOSES" };
+
+/** A warning for each description that has an effect: "EXPOSES: open port 22 (release git)". */
+export function effectWarnings(descriptions: readonly Description[]): string[] {
+  return descriptions.flatMap(({ effect, subject, verb, object }) => {
+    if (effect === undefined) return [];
+    const where = Object.entries(subject ?? {}).map(([noun, name]) => ` (${noun} ${name})`);
+    return `${effectLabels[effect]}: ${verb} ${object}${where.join("")}`;
+  });
+}
 
 /** A step as one sentence without a full stop: "write /etc/hosts on nas". */
 export function sentenceOf<I>(describer: Describer<I>, op: Operation, inputs: I): string {

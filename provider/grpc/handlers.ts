@@ -33,6 +33,7 @@ export interface CheckCall extends ResourceCall {
   readonly news: Properties;
   /** The same in a preview and its update: for generated names. */
   readonly randomSeed: Uint8Array;
+  log(severity: Severity, text: string): void;
 }
 
 export interface CheckAnswer {

@@ -24,7 +24,6 @@ export function providerService(
   handlers: ProviderHandlers,
   { engine, stop }: ServiceContext,
 ): Record<string, Method> {
-  const resource = (request: { getUrn(): string }): ResourceCall => describe(request.getUrn());
   const operation = (request: { getUrn(): string; getTimeout?(): number }): OperationCall => {
     const urn = request.getUrn();
     return {
@@ -93,7 +92,7 @@ export function providerService(
     check: unary(async (request: proto.CheckRequest) => {
       const news = fromStruct(request.getNews());
       const answer = await handlers.check?.({
-        ...resource(request),
+        ...operation(request),
         olds: fromStruct(request.getOlds()),
         news,
         randomSeed: request.getRandomseed_asU8(),

@@ -1,8 +1,13 @@
 /** Has each resource describe its step. */
-import type { Describers } from "../../../components/describers";
-import type { Change, Describer, Description, Operation } from "../../../provider/description";
+import type {
+  Change,
+  Describer,
+  Describers,
+  Description,
+  Operation,
+} from "../../../provider/description";
 import type { Properties } from "../../../provider/kind";
-import { type Step, typesIn } from "./events";
+import type { Step } from "./events";
 import { describeEdits, renderDrift } from "./fields";
 
 export interface DescribedStep {
@@ -15,7 +20,7 @@ export interface DescribedStep {
 }
 
 export function describeStep(step: Step, describers: Describers): DescribedStep {
-  const describer = describers(step.type, typesIn(step.urn).at(-2) ?? "");
+  const describer = describers(step.urn);
   try {
     const descriptions = descriptionsOf(step, describer);
     return { step, descriptions, drift: renderDrift(step, describer) };

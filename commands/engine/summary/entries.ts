@@ -1,7 +1,8 @@
 /** Groups the descriptions of steps by release, host and layer. */
 import type { Description, Subject } from "../../../provider/description";
+import { typesIn } from "../../../provider/urn";
 import type { DescribedStep } from "./describe";
-import { type Step, typesIn } from "./events";
+import type { Step } from "./events";
 
 /** What is shown of a release, a host, or a layer. */
 export interface Entry {

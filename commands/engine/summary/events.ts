@@ -10,6 +10,7 @@ import { sameValue } from "../../../provider/grpc/detailed-diff";
 import type { Properties } from "../../../provider/kind";
 import { isAdoption } from "../../../provider/preview-check";
 import { rows } from "../../../provider/text";
+import { nameIn } from "../../../provider/urn";
 
 /** What a run would do with one resource. */
 export interface Step {
@@ -57,11 +58,6 @@ export const ignored: readonly OpType[] = [
 
 export const pathsOf = ({ detailedDiff, diffs }: StepEventMetadata) =>
   (detailedDiff ? Object.keys(detailedDiff) : [...(diffs ?? [])]).sort();
-
-export const nameIn = (urn: string) => urn.split("::").slice(3).join("::");
-
-/** The types of a resource's ancestors, from the outermost, and its own. */
-export const typesIn = (urn: string) => urn.split("::")[2]!.split("$");
 
 /** Whether it is a resource of Croft's provider, whose messages of the severity "info" are notes about the step. */
 export const isOfKind = (step: StepEventMetadata) =>

@@ -1,10 +1,11 @@
 import type { DiagnosticEvent } from "@pulumi/pulumi/automation";
-import type { Description } from "../../../provider/description";
+import { type Description, effectLabels, effectWarnings } from "../../../provider/description";
 import { UNKNOWN } from "../../../provider/grpc/sentinels";
+import { nameIn } from "../../../provider/urn";
 import { printable } from "../../table";
 import { type DescribedStep, describeStep } from "./describe";
 import { entriesOf, type Entry } from "./entries";
-import { isChange, nameIn, type Preview, type Step } from "./events";
+import { isChange, type Preview, type Step } from "./events";
 
 const width = 150;
 
@@ -28,8 +29,6 @@ function byVerb(descriptions: readonly Description[]): string[] {
   );
 }
 
-const labels = { destroys: "DESTROYS DATA", exposes: "EXPOSES" };
-
 /** @param showsMinor whether minor descriptions are shown if there is no other */
 function bodyOf({ descriptions, drift }: Entry, showsMinor: boolean): string[] {
   const hasMajor = descriptions.some(({ isMinor }) => !isMinor);
@@ -42,7 +41,7 @@ function bodyOf({ descriptions, drift }: Entry, showsMinor: boolean): string[] {
     ...byVerb(harmless.filter(({ details }) => details === undefined)),
   ];
   const effects = shown.flatMap(({ effect, verb, object }) =>
-    effect === undefined ? [] : `${labels[effect]}: ${verb} ${object}`,
+    effect === undefined ? [] : `${effectLabels[effect]}: ${verb} ${object}`,
   );
   return [
     ...filled(clauses, "; "),
@@ -78,8 +77,12 @@ export function renderMessage({ urn = "", severity, message }: DiagnosticEvent):
   return text;
 }
 
-const renderMessages = ({ diagnostics }: Preview): string[] =>
-  [...new Set(diagnostics.map(renderMessage))].flatMap((text) => text.split("\n"));
+/** Without the warnings of effects that the entries have. */
+function renderMessages({ diagnostics }: Preview, described: readonly DescribedStep[]): string[] {
+  const marked = effectWarnings(described.flatMap(({ descriptions }) => descriptions));
+  const others = diagnostics.filter(({ message }) => !marked.includes(message.trim()));
+  return [...new Set(others.map(renderMessage))].flatMap((text) => text.split("\n"));
+}
 
 function renderCounts(steps: readonly Step[]): string {
   const count = (wanted: string) => steps.filter(({ op }) => op === wanted).length;
@@ -99,7 +102,7 @@ export async function renderSummary(preview: Preview, succeeded: boolean): Promi
   return [
     ...renderEntries(entriesOf(described)),
     ...described.flatMap(({ error }) => (error === undefined ? [] : `error: ${error}`)),
-    ...renderMessages(preview),
+    ...renderMessages(preview, described),
     succeeded
       ? renderCounts(preview.steps)
       : "The preview has failed, and may be incomplete. Nothing was changed.",

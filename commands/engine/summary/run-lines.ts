@@ -1,6 +1,6 @@
 /** Turns the events of a run into a line for each step that changes something. */
 import type { DiagnosticEvent, EngineEvent, StepEventMetadata } from "@pulumi/pulumi/automation";
-import type { Describers } from "../../../components/describers";
+import type { Describers } from "../../../provider/description";
 import { describeStep } from "./describe";
 import { titleOf } from "./entries";
 import {

@@ -1,5 +1,5 @@
 import type { EngineEvent } from "@pulumi/pulumi/automation";
-import type { Describers } from "../../../components/describers";
+import type { Describers } from "../../../provider/description";
 import { printable } from "../../table";
 import { RunLines } from "./run-lines";
 import { shownMessages, showStatusLine } from "./screen";

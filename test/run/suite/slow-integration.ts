@@ -30,6 +30,7 @@ export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> =
   "plugins/release-objects": releases,
   "plugins/release-records": releases,
   "plugins/release-upgrades": releases,
+  "provider/effect-warnings": ["provider", "components/partial-runs"],
   "provider/no-answer-engine": ["provider", "components/volumes"],
   "provider/offline": ["provider", "components/host"],
   "provider/ownership-engine": ["provider", "program", "components/host", "commands/backup"],

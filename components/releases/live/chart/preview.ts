@@ -20,7 +20,6 @@ import { hookEventsOf, isCustomResource, nameOf } from "../../charts/objects";
 import { hasEdits } from "../../charts/post-render";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
-import { gainedPrivileges } from "../../kinds/release-objects/describe";
 import { releasedObjects } from "../../kinds/release-objects/manifest";
 import { lastDeployed, wasApplied } from "../../kinds/release-objects/record";
 import { getFrom } from "../../../kubernetes/live/api/helm-records";
@@ -99,7 +98,7 @@ export async function inspectChart(
       ? [(api: KubernetesApi) => inspectRevision(api, newest, declared)]
       : []),
   ];
-  const answers = await Promise.all(
+  return Promise.all(
     questions.map((one) =>
       ask(declared, one, { details: [] }).catch((error: unknown) => ({
         details: [],
@@ -107,10 +106,6 @@ export async function inspectChart(
       })),
     ),
   );
-  const gained = gainedPrivileges(declared, former).join("; ");
-  if (gained === "") return answers;
-  const warning = `releases.${declared.release}: its chart gets more access to its nodes: ${gained}`;
-  return [...answers, { details: [], warnings: [warning] }];
 }
 
 async function inspectCoverage(
