@@ -45,6 +45,7 @@ const ownChartFacts: readonly (keyof ChartFacts)[] = [
   "apiVersions",
   "crds",
   "images",
+  "nodePorts",
   "privileges",
 ];
 

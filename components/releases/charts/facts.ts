@@ -58,6 +58,7 @@ export function factsOf(
       )
       .map(({ metadata }) => metadata.name),
     privileges: objects.flatMap(privilegesOf),
+    nodePorts: ofKind(objects, "Service").flatMap(nodePortsOf),
     writableHostPaths: objects.flatMap(writableHostPathsOf),
     generated: generatedKeys(ofKind(objects, "Secret"), again),
     crds: Object.fromEntries(
@@ -110,6 +111,19 @@ function privilegesOf(object: Released): string[] {
       .flatMap((one) => at(one, "hostPath.path") ?? [])
       .map((path) => `mounts the host path ${String(path)}`),
   ].map((text) => printable(`${nameOf(object)} ${text}`));
+}
+
+function nodePortsOf(service: Released): string[] {
+  if (!serviceOf(service).isPublished) return [];
+  const allocates = at(service, "spec.allocateLoadBalancerNodePorts") !== false;
+  return listAt(service, "spec.ports")
+    .filter(({ nodePort }) => allocates || nodePort)
+    .map(({ port, protocol, nodePort }) => {
+      const place = nodePort ? `the node port ${String(nodePort)}` : "a node port";
+      return printable(
+        `port ${String(port)}/${String(protocol ?? "TCP")} of ${nameOf(service)} at ${place}`,
+      );
+    });
 }
 
 function writableHostPathsOf(object: Released): string[] {

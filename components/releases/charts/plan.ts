@@ -12,7 +12,10 @@ import { ingressEdits } from "./ingress";
 import type { ChartEdits } from "./post-render";
 
 /** What the provider needs to preview and prepare a change of a chart. */
-export interface ChartPlan extends Pick<ChartFacts, "generated" | "stopped" | "privileges"> {
+export interface ChartPlan extends Pick<
+  ChartFacts,
+  "generated" | "stopped" | "privileges" | "nodePorts"
+> {
   readonly source: ChartSource;
   readonly edits: ChartEdits;
   /** The names of the workers that pull each image before an upgrade. */
@@ -54,12 +57,18 @@ export function planChart(
   if (release.rendering === undefined) return undefined;
   const none = { created: [], mounted: [] };
   const { source, facts } = release.rendering;
-  const { generated = {}, stopped = [], privileges = [], claims = none } = facts ?? {};
+  const {
+    generated = {},
+    stopped = [],
+    privileges = [],
+    nodePorts = [],
+    claims = none,
+  } = facts ?? {};
   const hasData = claims.created.length + claims.mounted.length > 0;
   const secretsPlace =
     hasData && Object.keys(generated).length > 0 && secretsPlaceOf(site, release);
   return {
-    ...{ source, generated, stopped, privileges },
+    ...{ source, generated, stopped, privileges, nodePorts },
     edits: planEdits(site, sources, release),
     pulls: pullsOf(site, sources, release),
     covered: site.backups?.releases?.some(({ name }) => name === release.name) ? claims : none,

@@ -78,6 +78,8 @@ export interface ChartFacts {
   readonly openPolicies: readonly string[];
   /** What gives its pods power over their node: "DaemonSet agent mounts the host path /". */
   readonly privileges: readonly string[];
+  /** What its Services open on every node: "port 80/TCP of Service web at the node port 30080". */
+  readonly nodePorts: readonly string[];
   /** The folders of a node that its pods can write to. */
   readonly writableHostPaths: readonly string[];
   readonly generated: GeneratedKeys;

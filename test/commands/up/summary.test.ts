@@ -99,7 +99,7 @@ test("a chart that gains privileges or loses the login of its Ingresses says so"
   const withChart = (privileges: string[], ingress: object) => ({
     release: "agent",
     namespace: "agent",
-    chart: { privileges, edits: { ingress } },
+    chart: { privileges, nodePorts: [], edits: { ingress } },
   });
   const upgrade = step(
     objects,
@@ -116,9 +116,28 @@ test("a chart that gains privileges or loses the login of its Ingresses says so"
   ]);
 });
 
-test("the privileges that a chart has in the state of an older Croft are no gain", async () => {
+test("a node port that a chart gains is an exposure, which its warning does not repeat", async () => {
+  const withPorts = (...nodePorts: string[]) => ({
+    release: "shop",
+    namespace: "shop",
+    chart: { privileges: [], nodePorts, edits: {} },
+  });
+  const upgrade = step(
+    objects,
+    "releases-shop",
+    withPorts("port 1"),
+    withPorts("port 1", "port 2"),
+  );
+  const warnings = ["EXPOSES: open port 2 (release shop)\n", "EXPOSES: open port 3\n"];
+  expect(
+    await summary(...warnings.map((text) => about(upgrade, text, "warning")), upgrade),
+  ).toEqual(["~ release shop: EXPOSES: open port 2", "warning: EXPOSES: open port 3"]);
+});
+
+test("the privileges and node ports that a chart has in the state of an older Croft are no gain", async () => {
   const older = { release: "agent", namespace: "agent", chart: { edits: {} } };
-  const declared = { ...older, chart: { edits: {}, privileges: ["mounts the host path /"] } };
+  const lists = { privileges: ["mounts the host path /"], nodePorts: ["port 1"] };
+  const declared = { ...older, chart: { edits: {}, ...lists } };
   expect(String(await summary(step(objects, "agent", older, declared)))).not.toContain("EXPOSES");
 });
 

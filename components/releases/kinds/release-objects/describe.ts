@@ -57,7 +57,7 @@ function describeExposures({ inputs, live }: Change<ReleaseObjectsInputs>): Desc
   const hasLogin = ({ chart }: ReleaseObjectsInputs) =>
     Boolean(chart && chart.edits.ingress?.logins);
   const losesLogin = live !== undefined && hasLogin(live) && !hasLogin(inputs);
-  const privileges = gainedPrivileges(inputs, live);
+  const privileges = gained("privileges", inputs, live);
   const exposures: Description[] = [];
   if (losesLogin) exposures.push({ verb: "remove", object: "the login of its chart's Ingresses" });
   if (privileges.length > 0)
@@ -65,17 +65,19 @@ function describeExposures({ inputs, live }: Change<ReleaseObjectsInputs>): Desc
       verb: "give",
       object: `its chart access to the nodes: ${privileges.join("; ")}`,
     });
+  for (const object of gained("nodePorts", inputs, live)) exposures.push({ verb: "open", object });
   return exposures.map((description) => ({ ...description, effect: "exposes" }));
 }
 
 /** @param former undefined for a new release */
-export function gainedPrivileges(
+function gained(
+  list: "privileges" | "nodePorts",
   { chart }: ReleaseObjectsInputs,
   former: ReleaseObjectsInputs | undefined,
 ): string[] {
   if (!chart) return [];
-  const known = former === undefined || former.chart === false ? [] : former.chart?.privileges;
+  const known = former === undefined || former.chart === false ? [] : former.chart?.[list];
   // The state of an older Croft does not tell.
   if (known === undefined) return [];
-  return chart.privileges.filter((privilege) => !known.includes(privilege));
+  return chart[list].filter((entry) => !known.includes(entry));
 }

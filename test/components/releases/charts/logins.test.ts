@@ -120,3 +120,22 @@ test("privileged containers and host paths are found", () => {
     factsOf([{ apiVersion: "v1", kind: "Pod", metadata: { name: "a" }, spec }], [], []).privileges,
   ).toEqual(["Pod a has the privileged container tune", "Pod a mounts the host path /"]);
 });
+
+test("node ports are found, also those of a LoadBalancer unless it asks for none", () => {
+  const service = (name: string, spec: object) => ({
+    ...{ apiVersion: "v1", kind: "Service", metadata: { name } },
+    spec: { ports: [{ port: 80 }, { port: 53, protocol: "UDP", nodePort: 30053 }], ...spec },
+  });
+  const services = [
+    service("inner", { ports: [{ port: 80 }] }),
+    service("node", { type: "NodePort" }),
+    service("balanced", { type: "LoadBalancer", ports: [{ port: 443 }] }),
+    service("sparing", { type: "LoadBalancer", allocateLoadBalancerNodePorts: false }),
+  ];
+  expect(factsOf(services, [], []).nodePorts).toEqual([
+    "port 80/TCP of Service node at a node port",
+    "port 53/UDP of Service node at the node port 30053",
+    "port 443/TCP of Service balanced at a node port",
+    "port 53/UDP of Service sparing at the node port 30053",
+  ]);
+});
