@@ -55,3 +55,9 @@ export function kindResource<I extends object, K extends keyof I>(
     }
   };
 }
+
+/**
+ * For a `silent` input that repeats how hosts are reached, in a resource that each release has. Pulumi prints every input of a new
+ * resource, and only a secret takes a single line. A command that reads the state without its secrets cannot use it.
+ */
+export const collapsed = <T>(value: T) => pulumi.secret(value) as pulumi.Output<T>;

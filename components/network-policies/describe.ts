@@ -1,7 +1,7 @@
 import { parse } from "yaml";
 import type { Describer, Description } from "../../provider/description";
 import { kind as addon } from "../kubernetes/kinds/kubernetes-addon/kind";
-import type { NodePeers } from "../kubernetes/kinds/kubernetes-addon/node-peers";
+import type { NodePeers } from "../kubernetes/node-peers";
 import type { AddonInputs } from "../kubernetes/kinds/kubernetes-addon/resource";
 import type { FromApi, networking } from "../kubernetes/live/api/types";
 import type { LayerDescribers } from "../plugin-descriptions";
@@ -58,19 +58,21 @@ const destinationsOf = (all: readonly Policy[]) =>
 
 /** "the release wiki", "everybody at port 22/TCP" */
 function allowedBy(peers: readonly Peer[] | undefined, ports: readonly Port[] | undefined) {
-  const names = peers?.map(describePeer) ?? ["everybody"];
+  const names = peers?.flatMap(describePeer) ?? ["everybody"];
   if (ports === undefined) return names;
   return names.flatMap((name) =>
     ports.map(({ port, protocol }) => `${name} at port ${port}/${protocol}`),
   );
 }
 
-function describePeer(peer: Peer): string {
-  if ("nodeAddressesIn" in peer) return "the nodes";
+const [outside, nodes] = ["addresses outside the pod network", "the nodes"];
+
+function describePeer(peer: Peer): string | string[] {
+  if ("nodesAndAllOutside" in peer) return [outside, nodes];
   const { ipBlock, namespaceSelector, podSelector } = peer;
-  if (ipBlock?.except) return "addresses outside the pod network";
+  if (ipBlock?.except) return outside;
   // A state may have the nodes' addresses in their long form, as hundreds of pairs.
-  if (ipBlock) return /\/(31|127)$/.test(ipBlock.cidr!) ? "the nodes" : ipBlock.cidr!;
+  if (ipBlock) return /\/(31|127)$/.test(ipBlock.cidr!) ? nodes : ipBlock.cidr!;
   const release = podSelector?.matchLabels?.[releaseLabel];
   if (release !== undefined) return `the release ${release}`;
   const namespace = namespaceSelector?.matchLabels?.["kubernetes.io/metadata.name"];

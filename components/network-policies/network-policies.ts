@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { isNode, type Site, withRole } from "../../inventory/site";
 import { Service } from "../../provider/kinds/service/resource";
+import { collapsed } from "../../provider/resource";
 import type { ManagedHost } from "../host/managed-host";
 import { Addon } from "../kubernetes/kinds/kubernetes-addon/resource";
 import type { KubernetesCluster } from "../kubernetes/kubernetes-cluster";
@@ -74,7 +75,10 @@ export class NetworkPolicies extends pulumi.ComponentResource {
       (plan) =>
         new Addon(
           `${name}-${plan.release}`,
-          inputsOf(policiesName(plan), renderPolicies(plan, site.kubernetes!.podNetwork)),
+          {
+            ...inputsOf(policiesName(plan), renderPolicies(plan, site.kubernetes!.podNetwork)),
+            members: collapsed(members),
+          },
           after([daemons]),
         ),
     );

@@ -1,6 +1,6 @@
 import { isIpv6 } from "../host/forwarding";
 import { tunnelEntryPoint } from "../kubernetes/ingress-class";
-import type { NodePeers } from "../kubernetes/kinds/kubernetes-addon/node-peers";
+import type { NodePeers } from "../kubernetes/node-peers";
 import { podLabel, podLabels, releaseLabel } from "../releases/containers/containers";
 import { traefik } from "../web/render";
 import type { EgressPlan, PolicyPlan, ReleasePods } from "./plan";
@@ -20,10 +20,11 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
     spec,
   });
   const scraped = plan.metricsPorts?.map((port) => ({ port, protocol: "TCP" }));
+  const nodes: NodePeers = { nodesAndAllOutside: podNetwork };
   const from = [
     ...plan.clients.map(peerOf),
     ...(plan.fromTraefik ? [traefikPods] : []),
-    ...(plan.fromNodes ? nodePeers(podNetwork) : []),
+    ...(plan.fromNodes ? [nodes] : []),
   ];
   return [
     policy(release, {
@@ -33,7 +34,7 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
         ...without(podLabel, hostPods),
       },
       policyTypes: ["Ingress", ...(egress ? ["Egress"] : [])],
-      ingress: [{ from }, ...(scraped ? [{ from: nodePeers(podNetwork), ports: scraped }] : [])],
+      ingress: [{ from }, ...(scraped ? [{ from: [nodes], ports: scraped }] : [])],
       ...(egress && { egress: egressRules(egress, podNetwork) }),
     }),
     ...Object.entries(plan.exposed).map(([pod, ports]) =>
@@ -94,9 +95,3 @@ function peerOf(pods: ReleasePods) {
 const block = (cidr: string) => ({ ipBlock: { cidr } });
 
 const everything = (podNetwork: string) => (isIpv6(podNetwork) ? "::/0" : "0.0.0.0/0");
-
-/** The sources of a node's own connections to pods: any of its addresses, also those in the pod network. */
-const nodePeers = (podNetwork: string) => [
-  { ipBlock: { cidr: everything(podNetwork), except: [podNetwork] } },
-  { nodeAddressesIn: podNetwork } satisfies NodePeers,
-];

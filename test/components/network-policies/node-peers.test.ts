@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { liveObjects } from "../../../components/kubernetes/kinds/kubernetes-addon/difference";
-import { expandNodePeers } from "../../../components/kubernetes/kinds/kubernetes-addon/node-peers";
+import { expandNodePeers } from "../../../components/kubernetes/node-peers";
 import { step, summary } from "../../commands/up/events";
 
 const key = "NetworkPolicy db/croft-db";
@@ -17,16 +17,21 @@ spec:
 ${peers}`;
 const blocks = (...cidrs: string[]) =>
   cidrs.map((cidr) => `        - ipBlock:\n            cidr: ${cidr}\n`).join("");
-const shortFor = (network: string) => `        - nodeAddressesIn: ${network}\n`;
+const shortFor = (network: string) => `        - nodesAndAllOutside: ${network}\n`;
+
+const outside = (everything: string, network: string) =>
+  `${blocks(everything)}            except:\n              - ${network}\n`;
+const longWith = (...cidrs: string[]) =>
+  policy(outside("0.0.0.0/0", "10.244.0.0/16") + blocks(...cidrs));
 
 const short = policy(shortFor("10.244.0.0/16"));
 const pairs = Array.from({ length: 256 }, (_, part) => `10.244.${part}.0/31`);
-const long = policy(blocks(...pairs));
+const long = longWith(...pairs);
 
-test("the API gets the first two addresses of each node's part of the pod network", () => {
+test("the API gets all that is outside, and the first two addresses of each node's part of the pod network", () => {
   expect(expandNodePeers(short)).toBe(long);
   expect(expandNodePeers(policy(shortFor("fd00:10::/63")))).toBe(
-    policy(blocks("fd00:10::/127", "fd00:10:0:1::/127")),
+    policy(outside("::/0", "fd00:10::/63") + blocks("fd00:10::/127", "fd00:10:0:1::/127")),
   );
 });
 
@@ -38,13 +43,11 @@ function shownFor(live: string): string | undefined {
 }
 
 test("a peer that was added by hand is the only difference", () =>
-  expect(shownFor(policy(blocks(...pairs, "192.168.1.0/24")))).toBe(
-    short + blocks("192.168.1.0/24"),
-  ));
+  expect(shownFor(longWith(...pairs, "192.168.1.0/24"))).toBe(short + blocks("192.168.1.0/24")));
 
 // Broken by: shortening whatever begins like the nodes' addresses, which would hide the edit.
 test("an edit among the nodes' addresses is shown in the long form", () => {
-  const edited = policy(blocks(...pairs.with(7, "10.244.7.0/24")));
+  const edited = longWith(...pairs.with(7, "10.244.7.0/24"));
   expect(shownFor(edited)).toBe(edited);
 });
 

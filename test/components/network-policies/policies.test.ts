@@ -1,7 +1,7 @@
 /** The policies that an inventory leads to. That they admit and drop connections is shown in test/lab/network/isolation. */
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { expandNodePeers } from "../../../components/kubernetes/kinds/kubernetes-addon/node-peers";
+import { expandNodePeers } from "../../../components/kubernetes/node-peers";
 import { planPolicies } from "../../../components/network-policies/plan";
 import { renderPolicies } from "../../../components/network-policies/render-policies";
 import { fingerprintOf } from "../../../components/ports/plan";

@@ -73,11 +73,11 @@ function secretValues(value: unknown): string[] {
   return Object.values(record).flatMap(secretValues);
 }
 
-/** All texts in properties whose name begins with "public". */
+/** All texts in properties whose name begins with "public", and the hosts' public keys. */
 function publicValues(value: unknown): string[] {
   if (typeof value !== "object" || value === null) return [];
   return Object.entries(value).flatMap(([name, inner]) =>
-    /^public/.test(name) ? leaves(inner) : publicValues(inner),
+    /^(public|hostKey$)/.test(name) ? leaves(inner) : publicValues(inner),
   );
 }
 

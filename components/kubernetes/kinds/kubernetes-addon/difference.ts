@@ -1,7 +1,7 @@
 import { parse, stringify } from "yaml";
 import { isMapping } from "../../../../inventory/is-mapping";
 import type { Metadata } from "../../live/api/types";
-import { contractNodePeers, expandNodePeers } from "./node-peers";
+import { contractNodePeers, expandNodePeers } from "../../node-peers";
 
 /**
  * The live objects: the declared text if the API finds no difference, and no entry for a missing object. An object that

@@ -10,7 +10,7 @@ import { readyControlPlane, controlPlaneStatuses } from "../../live/membership/m
 import { outlivedPods, restartOutlived } from "../../live/pods/outlived";
 import { nodeConstants } from "../../live/shell";
 import { liveObjects } from "./difference";
-import { expandNodePeers } from "./node-peers";
+import { expandNodePeers } from "../../node-peers";
 import type { AddonInputs } from "./resource";
 
 const flags = "--server-side --force-conflicts --field-manager=croft -f -";

@@ -2,12 +2,12 @@
 import { isDeepStrictEqual } from "node:util";
 import ipaddr from "ipaddr.js";
 import { parse, stringify } from "yaml";
-import { isMapping } from "../../../../inventory/is-mapping";
-import { bits, parseNetwork } from "../../../../inventory/network";
+import { isMapping } from "../../inventory/is-mapping";
+import { bits, parseNetwork } from "../../inventory/network";
 
-/** Stands for the nodes' own addresses in this pod network. The API refuses it unless it is expanded. */
+/** Stands for the nodes' own addresses in this pod network, and for every address outside it. The API refuses it unless it is expanded. */
 export interface NodePeers {
-  readonly nodeAddressesIn: string;
+  readonly nodesAndAllOutside: string;
 }
 
 /** The YAML of an object as the API takes it. */
@@ -24,20 +24,20 @@ export function expandNodePeers(text: string): string {
  * @param declared the object's YAML
  */
 export function contractNodePeers(live: unknown, declared: string): unknown {
-  const nodeAddressesIn = podNetworkIn(declared);
-  if (nodeAddressesIn === undefined) return live;
-  const blocks = blocksOf({ nodeAddressesIn });
+  const nodesAndAllOutside = podNetworkIn(declared);
+  if (nodesAndAllOutside === undefined) return live;
+  const blocks = blocksOf({ nodesAndAllOutside });
   return mapLists(live, (list) => {
     const start = list.findIndex((item) => isDeepStrictEqual(item, blocks[0]));
     const isComplete = isDeepStrictEqual(list.slice(start, start + blocks.length), blocks);
-    return isComplete ? list.toSpliced(start, blocks.length, { nodeAddressesIn }) : list;
+    return isComplete ? list.toSpliced(start, blocks.length, { nodesAndAllOutside }) : list;
   });
 }
 
-const podNetworkIn = (text: string) => /^ *- nodeAddressesIn: "?([^"\n]+)/m.exec(text)?.[1];
+const podNetworkIn = (text: string) => /^ *- nodesAndAllOutside: "?([^"\n]+)/m.exec(text)?.[1];
 
 const isNodePeers = (item: unknown): item is NodePeers =>
-  isMapping(item) && "nodeAddressesIn" in item;
+  isMapping(item) && "nodesAndAllOutside" in item;
 
 function mapLists(value: unknown, map: (list: unknown[]) => unknown[]): unknown {
   if (Array.isArray(value)) return map(value.map((item) => mapLists(item, map)));
@@ -48,15 +48,16 @@ function mapLists(value: unknown, map: (list: unknown[]) => unknown[]): unknown 
 }
 
 /**
- * The first two addresses of each node's part of the pod network, which flannel's tunnel and the bridge have. Parts are handed out in
- * order, and which one a node gets is not known here.
+ * The sources of a node's own connections to pods: any of its addresses, and the first two of its part of the pod network,
+ * which flannel's tunnel and the bridge have. Parts are handed out in order, and which one a node gets is not known here.
  */
-function blocksOf({ nodeAddressesIn }: NodePeers) {
-  const { address, prefix } = parseNetwork(nodeAddressesIn)!;
-  const partPrefix = address.kind() === "ipv6" ? 64 : 24;
-  return Array.from({ length: 2 ** Math.min(partPrefix - prefix, 8) }, (_, part) => {
+function blocksOf({ nodesAndAllOutside: podNetwork }: NodePeers) {
+  const { address, prefix } = parseNetwork(podNetwork)!;
+  const [partPrefix, everything] = address.kind() === "ipv6" ? [64, "::/0"] : [24, "0.0.0.0/0"];
+  const parts = Array.from({ length: 2 ** Math.min(partPrefix - prefix, 8) }, (_, part) => {
     const bytes = address.toByteArray();
     bytes[partPrefix / 8 - 1]! += part;
     return { ipBlock: { cidr: `${ipaddr.fromByteArray(bytes).toString()}/${bits(address) - 1}` } };
   });
+  return [{ ipBlock: { cidr: everything, except: [podNetwork] } }, ...parts];
 }
