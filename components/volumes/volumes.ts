@@ -13,6 +13,7 @@ import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { isNode, type Site, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { GivenUpNode } from "./kinds/given-up-node/resource";
+import { withoutStatus } from "../kubernetes/workload-options";
 import { LocalVolumes } from "./kinds/local-volumes/resource";
 import { VolumesPlace } from "./kinds/volumes-place/resource";
 import { localSource } from "./live/own-disk";
@@ -127,7 +128,7 @@ export class Volumes extends pulumi.ComponentResource {
     const deployment = new Deployment(
       name,
       { ...own, spec: renderProvisioner(plan, `${image.url}@sha256:${image.sha256}`) },
-      { ...within, dependsOn: [configuration, ...bindings] },
+      { ...within, ...withoutStatus, dependsOn: [configuration, ...bindings] },
     );
     if (plan.erase.length > 0)
       new Job(

@@ -7,6 +7,7 @@ import type { ArtifactSources } from "../../artifacts/resolve";
 import { startPageImage } from "../../artifacts/versions";
 import { taggedImage } from "../../inventory/image-reference";
 import type { Site } from "../../inventory/site";
+import { withoutStatus } from "../kubernetes/workload-options";
 import { renderStartServer, startPageFiles } from "./render-start-server";
 
 /** Creates the Deployment, Service and Ingress of the start page. @param authority the root certificate of the site's own CA */
@@ -19,7 +20,7 @@ export function startPage(
   const image = `${taggedImage(startPageImage)}@sha256:${lockedImage(artifacts, startPageImage)[0]!.sha256}`;
   const files = pulumi.output(authority).apply((pem) => startPageFiles(site, pem));
   const objects = renderStartServer(site, image, files);
-  const deployment = new Deployment(name, objects.deployment, opts);
+  const deployment = new Deployment(name, objects.deployment, { ...opts, ...withoutStatus });
   const service = new Service(name, objects.service, { ...opts, dependsOn: [deployment] });
   new Ingress(name, objects.ingress, { ...opts, dependsOn: [service] });
 }

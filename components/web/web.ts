@@ -14,6 +14,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
+import { withoutStatus } from "../kubernetes/workload-options";
 import { refuse } from "../refuse";
 import { trustsSiteCa } from "../releases/containers/site-ca";
 import type { Secrets } from "../secrets";
@@ -124,6 +125,7 @@ export class Web extends pulumi.ComponentResource {
     const { url, sha256 } = foundArtifact(args.artifacts, "traefik", architecture);
     const daemons = new DaemonSet(name, renderTraefik(plan, `${url}@sha256:${sha256}`), {
       ...within,
+      ...withoutStatus,
       dependsOn: [account, binding, ingressClass, ...files],
     });
 

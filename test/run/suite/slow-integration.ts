@@ -20,6 +20,7 @@ export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> =
   "components/web/root": ["components/web", "provider"],
   "plugins/chart-crds": releases,
   "plugins/chart-preview": releases,
+  "plugins/engine-effects": [...standIns, "components/kubernetes", "components/volumes"],
   "plugins/engine-helm-limits": releases,
   "plugins/engine-kubernetes": [...standIns, "components/kubernetes"],
   "plugins/engine-parallel-releases": releases,
