@@ -54,7 +54,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/up": "applications/failures builds/builds setup/first-site recovery/recovery",
   "commands/update": "upgrades/application-upgrades upgrades/postgres-upgrade setup/first-site",
   components: `setup/first-up preview/preview-matches-up preview/reverted-inventory setup/destroy
-    setup/first-site`,
+    setup/first-site preview/plain-previews`,
   "components/backups": `${backups} ${takeovers}`,
   "components/builds": "builds/builder builds/builds builds/dockerfiles upgrades/released-builds",
   "components/dns": "network/dns",
@@ -74,7 +74,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     network/mesh-relay`,
   "components/metrics-server": "operation/monitoring",
   "components/monitoring": "operation/alerts operation/logs-and-metrics operation/monitoring",
-  "components/network-policies": "network/isolation kernel/network-policies",
+  "components/network-policies": "network/isolation kernel/network-policies preview/plain-previews",
   "components/nfs": "kernel/nas kernel/nfs kernel/nfs-volumes",
   "components/partial-runs": "applications/failures",
   "components/ports": "network/ports",
