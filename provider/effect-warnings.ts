@@ -14,7 +14,7 @@ import type { Properties } from "./kind";
 import type { AnyKind } from "./kinds/registry";
 import { savedState } from "./stack-state";
 
-/** The function that the program calls once the engine has all its resources. */
+/** The provider's only function, which the program calls once the engine has all its resources. */
 export const declaredFunction = "croft:index:declared";
 
 export interface DeclaredArgs {
@@ -67,9 +67,8 @@ export function withEffectWarnings(
       return answer;
     },
 
-    async invoke(call) {
-      if (call.token !== declaredFunction) return handlers.invoke(call);
-      const { stack, urns } = call.args as unknown as DeclaredArgs;
+    async invoke({ args }) {
+      const { stack, urns } = args as unknown as DeclaredArgs;
       const undeclared = [...found.values()].filter(({ call: { urn } }) => !urns.includes(urn));
       await warnOfDeletions(undeclared, stack, describers);
       return { result: { included: [...checked] } satisfies DeclaredResult };

@@ -159,4 +159,5 @@ export interface ProviderHandlers {
 export type ResourceHandlers = Pick<
   Required<ProviderHandlers>,
   "check" | "diff" | "create" | "read" | "update" | "delete" | "close"
->;
+> &
+  Pick<ProviderHandlers, "invoke">;

@@ -27,6 +27,7 @@ export function lateHandlers(
     read: async (call) => (await handlers()).read(call),
     update: async (call) => (await handlers()).update(call),
     delete: async (call) => (await handlers()).delete(call),
+    invoke: async (call) => (await handlers()).invoke?.(call) ?? {},
     close: async () => (await loading)?.close(),
   };
 }
