@@ -5,6 +5,7 @@ import type { Site } from "../inventory/site";
 import { Backups } from "./backups/backups";
 import { Builds } from "./builds/builds";
 import { NameServers } from "./dns/name-servers";
+import { EffectWarnings } from "./effect-warnings";
 import { planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
 import { apiProvider } from "./kubernetes/api-provider";
@@ -87,11 +88,12 @@ export class Datacentre extends pulumi.ComponentResource {
       ...connectorFaults(site),
     ]);
     const record = new AppliedRecord(site);
+    const effects = new EffectWarnings(site);
     super(
       Datacentre.type,
       name,
       {},
-      pulumi.mergeOptions(opts, { transformations: [record.collect] }),
+      pulumi.mergeOptions(opts, { transformations: [record.collect, effects.watch] }),
     );
     const within = { parent: this };
 
@@ -252,7 +254,7 @@ export class Datacentre extends pulumi.ComponentResource {
       ...(monitoring === undefined ? {} : { prometheus: monitoring.url }),
       ...(monitoring?.grafana === undefined ? {} : { grafana: monitoring.grafana }),
     };
-    this.registerOutputs({ ...this.outputs });
+    this.registerOutputs({ ...this.outputs, exposure: effects.finish(this, exposure) });
   }
 
   /** Created at the first call, so that a site without objects has none. Undefined if the site has no cluster. */

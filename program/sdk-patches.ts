@@ -12,6 +12,31 @@ export function dropDebugMessages(): void {
   log.debug = () => Promise.resolve();
 }
 
+/** The part of the SDK's client for the engine's resource monitor that ends a program. */
+interface Monitor {
+  signalAndWaitForShutdown(request: unknown, answer: (error: Error | null) => void): unknown;
+}
+
+/**
+ * The SDK's last request says that everything is declared. The engine answers it only after its last deletion, and only if the run has
+ * succeeded. It then waits for the program, whose exit code still counts. The SDK itself takes the engine's death for an answer too.
+ * @see SignalAndWaitForShutdown in pkg/resource/deploy/source_eval.go of Pulumi
+ */
+export function whenSucceeded(work: () => Promise<void>): void {
+  // The project's SDK runs the program, and may be another copy than Croft's.
+  const requireInProject = createRequire(`${process.cwd()}/`);
+  const { getMonitor } = requireInProject("@pulumi/pulumi/runtime/settings") as {
+    getMonitor: () => Monitor;
+  };
+  const monitor = getMonitor();
+  const signal = monitor.signalAndWaitForShutdown.bind(monitor);
+  monitor.signalAndWaitForShutdown = (request, answer) =>
+    signal(request, (error) => {
+      answer(error);
+      if (!error) void work();
+    });
+}
+
 /**
  * Has V8 format stack traces itself. The SDK records a stack for each property of each resource, and would translate each through
  * source maps. An error then names lines of the build.

@@ -1,7 +1,6 @@
 /** Has the state and the project backed up when an update ends. commands/backup/after-run.ts does the work. */
 import { type ChildProcess, fork } from "node:child_process";
 import * as pulumi from "@pulumi/pulumi";
-import { GetRootResourceRequest } from "@pulumi/pulumi/proto/engine_pb";
 import type { RunEnd, RunStart } from "../commands/backup/after-run";
 import { hasPassphrase, isPassphraseExported } from "../commands/pulumi-cli";
 import { isStateKey, stateKeyPrefix, stateKeySetting } from "../commands/state-authentication";
@@ -10,6 +9,7 @@ import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { savedState } from "../provider/stack-state";
 import { FAILED_AND_SAID_SO } from "./early-end";
+import { whenSucceeded } from "./sdk-patches";
 
 /** Whether the backup after a run could be verified. Pulumi keeps a passphrase to itself that was typed at its prompt. */
 export function stateKeyFaults({ backups }: Site): ComponentFault[] {
@@ -64,19 +64,4 @@ export function backUpAfterRun(site: Site): void {
 /** If the process has ended, its exit code tells. */
 function send(child: ChildProcess, message: RunStart | RunEnd): void {
   child.send(message, () => undefined);
-}
-
-/**
- * When Node.js first has nothing left to do, the SDK tells the engine that everything is declared. The engine answers only after its
- * last deletion, and only if the run has succeeded. It then waits for the program, whose exit code still counts.
- * @see SignalAndWaitForShutdown in pkg/resource/deploy/source_eval.go of Pulumi
- */
-function whenSucceeded(work: () => Promise<void>): void {
-  const afterAnswer = (code: number) => {
-    if (code !== 0) return;
-    // The SDK takes the death of the engine for an answer too.
-    const request = new GetRootResourceRequest();
-    pulumi.runtime.getEngine()!.getRootResource(request, (error) => void (error ?? work()));
-  };
-  process.once("beforeExit", () => process.once("beforeExit", afterAnswer));
 }

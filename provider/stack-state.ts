@@ -10,6 +10,7 @@ export interface StateResource {
   readonly created?: string;
   /** When a run last changed it. */
   readonly modified?: string;
+  readonly retainOnDelete?: boolean;
   readonly inputs?: Readonly<Record<string, unknown>>;
   readonly outputs?: Readonly<Record<string, unknown>>;
 }

@@ -12,7 +12,7 @@ import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import { untargetedCreations, untargetedDeletions } from "../engine/selectors";
 import { resourcesIn } from "../stack-state";
-import { nameIn } from "../engine/summary/events";
+import { nameIn } from "../../provider/urn";
 
 export interface Selection {
   readonly stack: string;

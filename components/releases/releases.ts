@@ -4,6 +4,7 @@ import type { Provider } from "@pulumi/kubernetes/provider";
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import type { Host, Site } from "../../inventory/site";
+import { collapsed } from "../../provider/resource";
 import { sha256 } from "../../provider/text";
 import type { Secrets } from "../secrets";
 import { renderContextOf } from "./artifacts";
@@ -155,7 +156,7 @@ export class Releases extends pulumi.ComponentResource {
           serverName: args.serverName,
           values,
           versions,
-          upgrade,
+          upgrade: collapsed(upgrade),
           chart: chart?.inputs(secrets) ?? false,
           confidential: plan.secretsOf === undefined && mentionsIn(plan.values).length > 0,
         },
@@ -208,7 +209,7 @@ export class Releases extends pulumi.ComponentResource {
             versions,
             revision: pulumi.jsonStringify(values).apply(sha256),
             timeoutSeconds: !isChart && timeout,
-            upgrade,
+            upgrade: collapsed(upgrade),
             secrets,
           },
           { parent: this, dependsOn: [helm] },

@@ -92,12 +92,10 @@ export class Ownership {
     if (isOwn(state, host)) return;
     if (identityOf(state) === "")
       throw new Error(`Pulumi has saved no state of ${this.stack} yet; run this again`);
-    const run = {
-      stack: this.stack,
-      startedAt: new Date().toISOString(),
-      formerStateTime: state.time,
-    };
-    const record = await writeRecord(session, access, host.record, nextRecord(run, state, host));
+    const run = { stack: this.stack, startedAt: new Date().toISOString(), formerStateTime: "" };
+    // The run has left no state yet, so none counts as older, least of all the one that it began with.
+    const claim = { ...nextRecord(run, state, host), stateTime: "" };
+    const record = await writeRecord(session, access, host.record, claim);
     this.records.set(keyOf(access), Promise.resolve(record));
   }
 

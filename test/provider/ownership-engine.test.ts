@@ -9,6 +9,7 @@ import { hostname } from "node:os";
 import { join, resolve } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { stringify } from "yaml";
+import type { RunRecord } from "../../provider/ownership/record";
 import { croftProject, type EngineProject } from "../support/engine-project";
 import { has } from "../support/prerequisites";
 import { Sshd } from "./support/sshd";
@@ -24,6 +25,10 @@ const machine = {
     if (process.env.HANGING === access.host) await new Promise((resolve) => setTimeout(resolve, 60_000));
   },
   update: () => Promise.reject(new Error("a step fails")),
+  async delete() {
+    await new Promise((resolve) => setTimeout(resolve, Number(process.env.DELETION_SECONDS ?? 0) * 1000));
+    require("node:fs").writeFileSync("deleted-at", new Date().toISOString());
+  },
 };
 const kinds = [machine, compiled("provider/kinds/file/kind").kind];
 const load = async () => compiled("provider/server").croftHandlers(new Map(kinds.map((one) => [one.type, one])));
@@ -78,7 +83,8 @@ describe.runIf(has("sshd", "engine"))("a host's owner", { timeout: 480_000 }, ()
   const recordOf = (host: string) => pathOn(host, "croft/last-run.json");
   const textAt = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : undefined);
   const keys = () => ["one", "two"].map((host) => textAt(pathOn(host, "key")));
-  const lastRun = () => (JSON.parse(textAt(recordOf("one"))!) as { startedAt: string }).startedAt;
+  const recorded = (host: string) => JSON.parse(textAt(recordOf(host))!) as Required<RunRecord>;
+  const lastRun = () => recorded("one").startedAt;
   const ofCopy = (args: readonly string[], variables = {}) =>
     engine.run([...args, "--stack", "copy"], variables);
   const save = (file: string) => engine.pulumi("stack", "export", "--file", file);
@@ -172,12 +178,16 @@ describe.runIf(has("sshd", "engine"))("a host's owner", { timeout: 480_000 }, ()
     await engine.pulumi("stack", "rename", "house");
     await engine.up();
     expect(keys()).toEqual(["house", "house"]);
+    // Broken by: taking the run's own claim of the new host for a run that its state has missed.
+    expect(recorded("two").overridden).toBeUndefined();
     expect((await ofCopy(["preview"])).output).toContain("two belongs to the stack house of");
   });
 
-  test("a host that leaves the inventory is released", async () => {
+  // Broken by: taking the end of the program's declarations for the end of the run.
+  test("a host that leaves the inventory is released, and the run is recorded after that", async () => {
     declare("house", "one");
-    await engine.up();
+    await engine.up({ DELETION_SECONDS: "10" });
+    expect(recorded("one").stateTime > textAt(join(engine.folder, "deleted-at"))!).toBe(true);
     declare("copy", "two");
     expect((await ofCopy(UP)).code).toBe(0);
     expect(keys()).toEqual(["house", "copy"]);

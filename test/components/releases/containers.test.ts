@@ -72,7 +72,7 @@ test("each missing setting is refused once, with the command that sets it", () =
   expect(secretValueFaults(siteWith({ wiki: { image, secrets } }), new Map())).toEqual([
     {
       path: "releases.wiki.secrets.db",
-      reason: expect.stringContaining('run "npx croft preview", which generates it'),
+      reason: expect.stringContaining("run `pulumi config set --secret croft:secretSeed`"),
     },
     {
       path: "releases.wiki.secrets.smtp",

@@ -156,7 +156,7 @@ test("edited objects are restored before Helm upgrades their release, and the ne
     differences: {},
     comparison: "compared",
   });
-  expect(row.secrets).toEqual(["kubeconfig"]);
+  expect(row.secrets).toEqual(["kubeconfig", "upgrade"]);
 });
 
 // Broken by: trusting a revision's description, and keeping one of Croft's own that failed.

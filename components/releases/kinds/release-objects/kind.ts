@@ -82,13 +82,10 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     return [...unrepairable, ...(await emptyPgdataFaults(reader, declared, live?.versions))];
   },
 
-  async warn(reader, { release, chart, upgrade }, live) {
+  async warn(reader, { release, upgrade }, live) {
     if (live !== undefined) return [];
-    const privileges = chart ? chart.privileges : [];
     // No refusal: nothing stops for it, and a replaced host must get its releases back.
     const warnings = await missingPaths(reader, upgrade.readPaths ?? []);
-    if (privileges.length > 0)
-      warnings.push(`this new chart gets access to its nodes: ${privileges.join("; ")}`);
     return warnings.map((text) => `releases.${release}: ${text}`);
   },
 
