@@ -31,8 +31,7 @@ const configuredStateKey = () => new pulumi.Config("croft").get(stateKeySetting)
 
 /**
  * Call it once, when the site is declared. The engine kills the program of a failed run, so the backup needs a process of its own.
- * That shares the program's output, and the engine waits until this is closed.
- * @see Plugin.Close in pkg/resource/plugin of Pulumi
+ * That shares the program's output, for which the language host waits five seconds after a failure. It then finishes unseen.
  */
 export function backUpAfterRun(site: Site): void {
   // Under Pulumi's mocks, there is no engine.

@@ -3,7 +3,7 @@
  * records the run on the hosts. If the program dies without a word, the run has failed.
  */
 import { once } from "node:events";
-import { writeFileSync } from "node:fs";
+import { connect } from "node:net";
 import { projectFolder } from "../../inventory/project";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
@@ -127,13 +127,16 @@ async function main(): Promise<void> {
     process.on("message", (message) => message === "succeeded" && resolve(true));
     process.on("disconnect", () => resolve(false));
   });
+  const address = process.env[reportVariable];
+  const toCommand = address ? connect(address).on("error", () => undefined) : undefined;
+  // Without a first message, nothing keeps this process alive.
+  toCommand?.unref();
   const [run] = (await once(process, "message")) as [RunStart];
   const lines: string[] = [];
   const say = (line: string) => void lines.push(line);
   const context = { project: projectFolder(process.cwd()), env: process.env, say };
   const report: Report = { isBackedUp: await followRun(run, ended, context), lines };
-  const file = process.env[reportVariable];
-  if (file) writeFileSync(file, JSON.stringify(report));
+  if (toCommand) toCommand.ref().end(JSON.stringify(report));
   else {
     for (const line of lines) process.stdout.write(`${line}\n`);
     process.exitCode = Number(!report.isBackedUp);

@@ -83,7 +83,7 @@ describe.runIf(has("sshd", "engine"))("a host's owner", { timeout: 480_000 }, ()
   const recordOf = (host: string) => pathOn(host, "croft/last-run.json");
   const textAt = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : undefined);
   const keys = () => ["one", "two"].map((host) => textAt(pathOn(host, "key")));
-  const recorded = (host: string) => JSON.parse(textAt(recordOf(host))!) as Required<RunRecord>;
+  const recorded = (host: string) => JSON.parse(textAt(recordOf(host))!) as RunRecord;
   const lastRun = () => recorded("one").startedAt;
   const ofCopy = (args: readonly string[], variables = {}) =>
     engine.run([...args, "--stack", "copy"], variables);
@@ -187,7 +187,7 @@ describe.runIf(has("sshd", "engine"))("a host's owner", { timeout: 480_000 }, ()
   test("a host that leaves the inventory is released, and the run is recorded after that", async () => {
     declare("house", "one");
     await engine.up({ DELETION_SECONDS: "10" });
-    expect(recorded("one").stateTime > textAt(join(engine.folder, "deleted-at"))!).toBe(true);
+    expect(recorded("one").stateTime! > textAt(join(engine.folder, "deleted-at"))!).toBe(true);
     declare("copy", "two");
     expect((await ofCopy(UP)).code).toBe(0);
     expect(keys()).toEqual(["house", "copy"]);

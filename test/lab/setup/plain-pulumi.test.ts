@@ -84,7 +84,11 @@ test("a first run asks for its secrets, and backs up its state", long, async () 
   });
   const values = { image: applicationRecipes.busybox.image, command: ["sleep", "1000000"] };
   site.edit({
-    releases: { book: guestbook, todo: notes("1Gi"), keeper: { chart: "charts/keeper", values } },
+    releases: {
+      book: guestbook,
+      todo: notes("1Gi"),
+      keeper: { chart: "charts/keeper", namespace: "keeper", values },
+    },
   });
   await site.user.type("npx croft lock");
 
@@ -129,7 +133,9 @@ test("a saved plan applies, and fails after an edit or a drift", long, async () 
   greet("planned");
   await pulumi("preview --save-plan plan.json");
   await pulumi(applyPlan);
-  expect(await site.kubectl("-n todo exec deploy/todo -- printenv GREETING")).toBe("planned\n");
+  expect(
+    await site.kubectl("-n todo get deploy todo -o jsonpath={..containers..env..value}"),
+  ).toContain("planned");
 
   await pulumi("preview --expect-no-changes --save-plan plan.json");
   await site.machines.on("nas", "echo 10.0.0.1 evil >>/etc/hosts");
@@ -157,7 +163,9 @@ test("a copied stack is refused, and its destroy leaves the site as it is", long
     `host add me@${site.addressOf("mini")}`,
   ])
     expect(await site.croft(`! ${line.replace(/^\w+/, "$& --stack copy")}`)).toMatch(owner);
-  expect(await site.croft(`! init third nuc=me@${site.addressOf("nuc")} --yes`)).toMatch(owner);
+  expect(
+    await site.croft(`! init third nuc=me@${site.addressOf("nuc")} --yes`, ...login.slice(0, 1)),
+  ).toMatch(owner);
   await pulumi("destroy --yes --skip-preview", "copy");
   await pulumi("stack rm --yes", "copy");
   await site.user.type("rm stacks/copy.yaml");
