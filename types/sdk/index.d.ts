@@ -3,6 +3,7 @@ export type { DatacentreOutputs } from "../components/outputs";
 export type { Connection, Datacentre, Host, Release, Site } from "./types";
 /**
  * Reads the stack's inventory, lock file and secrets, and declares all resources of the site. Call it once in a program.
+ * When an update has ended, it backs up the state and the project.
  *
  * It also turns off `pulumi.log.debug`, because Pulumi's own debug messages would have the site's keys in plain text.
  *
