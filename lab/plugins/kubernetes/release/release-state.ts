@@ -3,7 +3,7 @@ import type { Properties } from "../../../../provider/grpc/wire";
 import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
 import { isMap } from "../objects/manifest";
 import { DEFAULT_TIMEOUT_SECONDS, type ReleaseInputs } from "./helm-command";
-import { withZeros } from "./release-check";
+import { mergeMaps, withZeros } from "./release-check";
 import { resourceNames } from "./resource-names";
 
 /** Outputs that are not inputs. */
@@ -16,7 +16,8 @@ export function liveOutputs(live: StoredRelease, known: Properties): Properties 
   // A revision's manifest never changes, and parsing YAML is slow.
   const same = knownStatus?.revision === live.version && known["resourceNames"] !== undefined;
   return {
-    values: live.config ?? {},
+    // As in the original, a value that an earlier read has found stays, also if the release no longer has it.
+    values: mergeMaps(known["values"], live.config ?? {}),
     version: metadata.version,
     resourceNames: same ? known["resourceNames"] : resourceNames(live.manifest),
     status: {
