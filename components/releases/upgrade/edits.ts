@@ -4,6 +4,7 @@ import type { Reader, Session } from "../../../provider/kind";
 import type { Named } from "../../lifecycle/steps";
 import { latestPods } from "../diagnosis/diagnose";
 import { lastLogLines } from "../diagnosis/logs";
+import { RefusedError, SilentApiError } from "../../kubernetes/live/api/api";
 import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { withApi } from "../live/with-api";
 import { upCommand, type UpgradePlan } from "./inputs";
@@ -23,7 +24,10 @@ export async function noteAnswers(reader: Reader, edited: Edited): Promise<void>
   if (upgrade.webApps.length === 0 || containsUnknown(kubeconfig)) return;
   const responses = await withApi(kubeconfig, (api) =>
     askWebApps({ get: getFrom(api), session: reader }, upgrade.workers, namespace, upgrade.webApps),
-  ).catch(() => []);
+  ).catch((error: unknown) => {
+    if (error instanceof SilentApiError || error instanceof RefusedError) return [];
+    throw error;
+  });
   answeredBefore.set(
     release,
     responses.filter(isAnswer).map(({ url }) => url),

@@ -39,6 +39,7 @@ interface Ways<Hosts> {
 /**
  * Asks the backends themselves: the reverse proxy may answer with a login of its own. The pods' own nodes ask, since a network
  * policy drops the requests of others.
+ * @throws UnreachableError for such a node, which says nothing about the web app
  */
 export function askWebApps(
   cluster: Ways<Reader>,
@@ -53,11 +54,8 @@ export function askWebApps(
     if (address === undefined) return 0;
     const vars = { hostname, url: `http://${bracketed(address)}:${port}${path}` };
     const script = { text: upgradeScript("ask_web_app"), vars };
-    const ask = (access: HostAccess) =>
-      cluster.session.probe(access, script).then(
-        ({ stdout }) => Number(stdout) || 0,
-        () => 0,
-      );
+    const ask = async (access: HostAccess) =>
+      Number((await cluster.session.probe(access, script)).stdout) || 0;
     const near = workers.filter(({ host, offline }) => offline !== true && nodes.includes(host));
     return Math.max(0, ...(await Promise.all(near.map(ask))));
   };

@@ -1,0 +1,23 @@
+import { expect, test } from "vitest";
+import type { Get } from "../../../components/kubernetes/live/api/helm-records";
+import { askWebApps } from "../../../components/releases/upgrade/web-apps";
+import { access, FakeSession, type Hosts } from "../kubernetes/fake-session";
+
+const app = { hostname: "wiki.home.internal", path: "/", service: "wiki", port: 80 };
+const pods = { wiki: { address: "10.244.0.7", nodes: ["one"] } };
+const get: Get = () => Promise.reject(new Error("the new pod is known"));
+
+const ask = (hosts: Hosts) =>
+  askWebApps({ get, session: new FakeSession(hosts) }, [access("one")], "web", [app], pods);
+
+test.each([
+  ["200", 200],
+  ["000", 0],
+])("a web app for which curl prints %s has the status %d", async (stdout, status) => {
+  expect(await ask({ one: { stdout } })).toEqual([{ url: "https://wiki.home.internal", status }]);
+});
+
+// Broken by: the status 0. Before a change, that would exempt the web app from its check, and afterwards blame the change.
+test("a node that cannot be asked is an error, and says nothing about its web apps", async () => {
+  await expect(ask({})).rejects.toThrow("one cannot be reached");
+});
