@@ -17,7 +17,7 @@ import { volumeBindings } from "./data/bindings";
 import { dataGuard } from "./data/guard";
 import { Installations } from "./install/installation";
 import { helmSecondsOf } from "./install/slow-images";
-import { ReleaseCheck } from "./kinds/release-check/resource";
+import { ReleaseCheck, revisionName } from "./kinds/release-check/resource";
 import { ReleaseObjects } from "./kinds/release-objects/resource";
 import { chartDigests, planReleases, withCharts } from "./plan";
 import { mentionsIn } from "./secrets/secrets";
@@ -184,7 +184,7 @@ export class Releases extends pulumi.ComponentResource {
         // Given no values, Helm would keep those of the previous revision.
         ...(Object.keys(values).length === 0 && { resetValues: true }),
         // Helm's plugin only compares declared inputs with the last ones. This one changes
-        // if somebody else created a revision.
+        // if the newest revision is somebody else's, has failed or is unfinished.
         description: objects.description,
         // Delete what a failed upgrade has created: nobody would own it.
         cleanupOnFail: true,
@@ -207,7 +207,9 @@ export class Releases extends pulumi.ComponentResource {
             namespace: plan.namespace,
             kubeconfig: pulumi.secret(args.kubeconfig),
             versions,
-            revision: pulumi.jsonStringify(values).apply(sha256),
+            revision: isChart
+              ? pulumi.jsonStringify(values).apply(sha256)
+              : helm.status.revision.apply((revision) => revisionName(plan.namespace, revision)),
             timeoutSeconds: !isChart && timeout,
             upgrade: collapsed(upgrade),
             secrets,

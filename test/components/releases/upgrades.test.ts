@@ -294,8 +294,17 @@ test.each([
 
 // Broken by: a backup before its script is on the host; stopping the next release while this one is still being checked.
 test("an upgrade waits for the backups, and the next release for its check", async () => {
-  const document = documentWith({ app, db }, {}, { backups });
-  const releases = { ...document.releases, next: { image: "redis:8", after: ["wiki"] } };
+  const both = { ...backups, releases: { wiki: {}, visits: {} } };
+  const document = documentWith({ app, db }, {}, { backups: both });
+  const releases = {
+    ...document.releases,
+    next: { image: "redis:8", after: ["wiki"] },
+    visits: {
+      chart: "charts/visits",
+      namespace: "visits",
+      values: { greeting: "$(secret:wiki.password)" },
+    },
+  };
   const graph = await recordingOf({ ...document, releases });
   const waitsFor = (name: string) => [
     ...ancestors(graph.resources).get(`croft:releases:ReleaseObjects releases-${name}`)!,
@@ -305,7 +314,8 @@ test("an upgrade waits for the backups, and the next release for its check", asy
   const checks = graph.of("croft:releases:ReleaseCheck");
   expect(checks.map(({ name, secrets }) => [name, secrets])).toEqual([
     ["releases-next", ["kubeconfig", "secrets"]],
-    ["releases-wiki", ["kubeconfig", "revision", "secrets"]],
+    ["releases-visits", ["kubeconfig", "revision", "secrets"]],
+    ["releases-wiki", ["kubeconfig", "secrets"]],
   ]);
 });
 

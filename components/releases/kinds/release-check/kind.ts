@@ -5,7 +5,9 @@ import { withApi } from "../../live/with-api";
 import { readRecord } from "../../upgrade/record";
 import { checkRelease } from "./check";
 import { hasPassed } from "./passed";
-import type { ReleaseCheckInputs } from "./resource";
+import { type ReleaseCheckInputs, revisionName } from "./resource";
+
+type Found = Partial<Pick<ReleaseCheckInputs, "unfinished" | "revision">>;
 
 export const kind: Kind<ReleaseCheckInputs> = {
   type: "croft:releases:ReleaseCheck",
@@ -35,14 +37,19 @@ export const kind: Kind<ReleaseCheckInputs> = {
     const fromImages = Boolean(timeoutSeconds);
     // Helm may be about to install it again with the same inputs, as on a cluster that was created again.
     const unknown = fromImages && "unknown";
-    const unfinished = await withApi(declared.kubeconfig, async (api) => {
+    const found = await withApi(declared.kubeconfig, async (api): Promise<Found> => {
       const [record, [newest]] = await Promise.all([
         readRecord(getFrom(api), declared),
         fromImages ? listRevisions(getFrom(api), namespace, release) : [],
       ]);
-      return record !== undefined || (newest === undefined ? unknown : !hasPassed(newest));
-    }).catch(() => unknown);
-    return { inputs: { ...declared, unfinished } };
+      if (newest === undefined) return { unfinished: record !== undefined || unknown };
+      return {
+        unfinished: record !== undefined || !hasPassed(newest),
+        // `update` recognises the state of an older Croft by its absence.
+        ...("revision" in declared && { revision: revisionName(namespace, newest.revision) }),
+      };
+    }).catch((): Found => ({ unfinished: unknown }));
+    return { inputs: { ...declared, ...found } };
   },
 
   create: (session, inputs) => check(session, inputs, true),

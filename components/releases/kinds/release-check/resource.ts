@@ -8,7 +8,10 @@ export interface ReleaseCheckInputs {
   readonly namespace: string;
   /** An administrator's; secret. */
   readonly kubeconfig: string;
-  /** A digest of its values, so that each edit is checked; secret if they have secrets. Any other new revision is `unfinished`. */
+  /**
+   * For a release from images, the `revisionName` that Helm has left, since its pods are checked whatever has made Helm run. A read
+   * has the newest one. For a chart, a digest of its values, since only an edit is checked; secret if they have secrets.
+   */
   readonly revision: string;
   /** How long to wait for the pods; false for a chart, since Helm has waited. */
   readonly timeoutSeconds: number | false;
@@ -20,6 +23,9 @@ export interface ReleaseCheckInputs {
   /** The values of its secrets, which are masked in logs; secret. */
   readonly secrets: readonly string[];
 }
+
+/** "web/7". In another namespace, the revisions of a release count from 1 again. */
+export const revisionName = (namespace: string, revision: number) => `${namespace}/${revision}`;
 
 /**
  * What follows Helm. It waits for the pods of a release from images, starts what is still stopped since the backup, and fails if a
