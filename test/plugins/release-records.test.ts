@@ -4,7 +4,9 @@
  */
 import { createServer, type AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { Get } from "../../components/kubernetes/live/api/helm-records";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
+import { lastDeployed, recordData } from "../../components/releases/kinds/release-objects/record";
 import { FakeSession } from "../components/kubernetes/fake-session";
 import { freePorts } from "../support/free-ports";
 import { at, namespace, ReleaseSite } from "./support/release-site";
@@ -72,9 +74,8 @@ describe.runIf(has("controlPlane"))("the API and the records of a release", () =
     expect(seen).toEqual({ revision: expect.stringMatching(/^\d+ is uninstalled$/) as string });
     const description = `Croft, instead of revision ${parseInt(seen.revision, 10)}`;
     expect(await site.described()).toBe(description);
-    // Helm continues from the revision before.
     expect(await site.mended()).toEqual({
-      revision: expect.stringMatching(/^\d+ superseded/) as string,
+      revision: expect.stringMatching(/^\d+ failed/) as string,
     });
     site.upgrade("--reset-values", "--description", description);
     expect(await site.seen()).toEqual({});
@@ -149,18 +150,30 @@ describe.runIf(has("controlPlane"))("the API and the records of a release", () =
     expect(await site.seen()).toEqual({});
   });
 
-  // Broken by: keeping the record of a killed Helm, which blocks every later operation.
-  test("an unfinished revision is the only difference, and is deleted; without a deployed record there is no release", async () => {
+  // Broken by: leaving the record of a killed Helm as it is, which blocks every later operation.
+  test("an unfinished revision is the only difference, and becomes a failed one; without a record there is no release", async () => {
     await site.remove(at.service);
     expect(await site.seen()).toEqual({ "Service web/hi": "missing" });
-    const secrets = `/api/v1/namespaces/${namespace}/secrets`;
-    const labels = { owner: "helm", name: "hi", version: "99", status: "pending-upgrade" };
-    const record = { name: "sh.helm.release.v1.hi.v99", labels };
-    await site.plane.request("POST", secrets, { metadata: record, type: "helm.sh/release.v1" });
+    const get: Get = (path) => site.plane.request("GET", path);
+    const deployed = await lastDeployed(get, namespace, "hi");
+    const status = "pending-upgrade";
+    await site.plane.request("POST", `/api/v1/namespaces/${namespace}/secrets`, {
+      metadata: {
+        name: "sh.helm.release.v1.hi.v99",
+        labels: { owner: "helm", name: "hi", version: "99", status },
+      },
+      type: "helm.sh/release.v1",
+      data: recordData({ ...deployed!, version: 99, info: { status } }),
+    });
     expect(await site.seen()).toEqual({
       revision: "99 is pending-upgrade: Helm is still running, or was killed",
     });
-    expect(await site.mended()).toEqual({});
+    expect(await site.described()).toBe("Croft, instead of revision 99");
+    expect(await site.mended()).toEqual({
+      revision: expect.stringMatching(/^99 failed/) as string,
+    });
+    expect(await site.described()).toBe("Croft, instead of revision 99");
+    expect(await site.plane.request("GET", at.service)).toHaveProperty("kind", "Service");
     site.upgrade("--description", "Croft");
     site.uninstall();
     expect(await site.seen()).toBe("gone");

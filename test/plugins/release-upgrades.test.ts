@@ -29,11 +29,12 @@ describe.runIf(has("controlPlane"))("a release whose version changes", () => {
   });
 
   // Broken by: restoring the replicas first, which starts one version on the data of the other.
-  test("stays stopped until Helm starts the new one, which is made to run", async () => {
+  test("stays stopped until Helm starts the new one", async () => {
     await site.edit(at.deployment, { spec: { replicas: 0 } });
     await site.remove(at.map);
+    // The description of the read, which a preview has planned. The version itself makes Helm run.
     expect(await kind.update(session, site.inputs, next(), ["versions"])).toEqual({
-      description: "Croft, instead of revision 2",
+      description: "Croft",
     });
     expect(Object.keys(await site.seen())).toEqual(["Deployment web/hi spec.replicas"]);
     site.upgrade();

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { getFrom, listRevisions } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../lifecycle/steps";
-import { forget, recordsOf } from "../kinds/release-objects/record";
+import { lastDeployed } from "../kinds/release-objects/record";
 import { versionsIn } from "../upgrade/record";
 import type { Revised } from "../upgrade/changes";
 import { sameVersions } from "../upgrade/versions";
@@ -17,7 +17,7 @@ export async function prepareAdoption(
   api: KubernetesApi,
   { release, namespace, values, versions }: Named & Revised,
 ): Promise<string | undefined> {
-  const { deployed } = await recordsOf(api, namespace, release);
+  const deployed = await lastDeployed(getFrom(api), namespace, release);
   if (deployed === undefined) return undefined;
   const refusal = (why: string) =>
     `${release} is installed but missing from the state, and ${why}; import it with \`pulumi import\`, as ` +
@@ -31,7 +31,7 @@ export async function prepareAdoption(
   )
     return refusal("differs from the inventory");
   // The newest goes last, so that an interrupted run finds the same case again.
-  for (const revision of (await listRevisions(getFrom(api), namespace, release)).toReversed())
-    await forget(api, revision);
+  for (const { path } of (await listRevisions(getFrom(api), namespace, release)).toReversed())
+    await api.request({ method: "DELETE", path });
   return undefined;
 }

@@ -30,7 +30,7 @@ import { conversionsOf, convertStopped, keyOf, requireConvertible } from "./post
 export interface Reconciliation {
   /** Reads its newest revision. */
   read(): Promise<StoredRelease | undefined>;
-  /** Deletes the records of unfinished revisions, and repairs drift. @returns its newest revision afterwards */
+  /** Repairs drift, and marks an unfinished revision as failed. @returns its newest revision afterwards */
   repair(): Promise<StoredRelease | undefined>;
 }
 
@@ -176,7 +176,7 @@ async function prepareData(
 
 /**
  * Once Helm has begun a revision with other versions, a hook or an init container may have converted the data. This is recorded,
- * because the repair may delete that revision.
+ * because a later revision may have the former versions again.
  */
 async function noteAttempt(
   cluster: Cluster,

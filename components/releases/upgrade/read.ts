@@ -9,7 +9,6 @@ import { progressOf, versionsIn } from "./record";
 import { leavesOf, sameVersions, type Versions } from "./versions";
 import type { Records } from "../kinds/release-objects/record";
 import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
-import { insteadOf } from "../kinds/release-objects/revision";
 import type { Surveyed } from "../kinds/release-objects/survey";
 import { phaseOf } from "./phase";
 import { emptyPgdataFaults } from "./postgres/pgdata";
@@ -28,13 +27,8 @@ export async function versionsFound(
   return phaseOf(await progressOf(get, named), newest).versions;
 }
 
-/** The first of these revisions that has other versions. */
-export function replacedRevision(
-  revisions: readonly (StoredRelease | undefined)[],
-  versions: Versions,
-): number | undefined {
-  return revisions.find((one) => one && !sameVersions(versionsIn(one), versions))?.version;
-}
+export const hasOtherVersions = (revision: StoredRelease | undefined, versions: Versions) =>
+  revision !== undefined && !sameVersions(versionsIn(revision), versions);
 
 export const isWorkload = ({ object }: Surveyed) =>
   ["Deployment", "StatefulSet", "CronJob"].includes(object.kind);
@@ -66,13 +60,9 @@ export function withUpgrade(
   declared: ReleaseObjectsInputs,
 ): Live<ReleaseObjectsInputs> {
   if (newest === undefined || versions === undefined) return live;
-  // The state of an older Croft has none.
-  const former = (declared as Partial<ReleaseObjectsInputs>).versions;
-  const replaced = replacedRevision([newest], former ?? versions);
   return {
     ...live,
     inputs: { ...live.inputs, versions },
-    ...(replaced !== undefined && { outputs: { description: insteadOf(replaced) } }),
     async inspect(news) {
       const { release, namespace, chart } = news;
       if (namespace !== declared.namespace)

@@ -1,7 +1,7 @@
 import type { Kind, Live, Properties, Session } from "../../../../provider/kind";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import {
-  isUninstalled,
+  getFrom,
   type Revision,
   type StoredRelease,
 } from "../../../kubernetes/live/api/helm-records";
@@ -19,12 +19,12 @@ import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, outageWarning, refuseSkippedEdit } from "./outage";
 import { find, type Found, readRelease, readWithRetries } from "./read";
-import { forget, forgetUninstalled, supersedeBy, wasApplied } from "./record";
+import { lastDeployed, markFailed, supersedeBy, wasApplied } from "./record";
 import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
-import { lasting, type Surveyed } from "./survey";
-import { isWorkload, replacedRevision, withUpgrade } from "../../upgrade/read";
+import { lasting, survey, type Surveyed } from "./survey";
+import { hasOtherVersions, isWorkload, withUpgrade } from "../../upgrade/read";
 
 export const kind: Kind<ReleaseObjectsInputs> = {
   type: "croft:releases:ReleaseObjects",
@@ -107,7 +107,6 @@ function liveOf(
 ): Live<ReleaseObjectsInputs> | undefined {
   if (pending !== undefined) {
     const inputs = { ...declared, differences: unfinished(pending) };
-    if (!isUninstalled(pending.status)) return { inputs };
     return { inputs, outputs: { description: insteadOf(pending.revision) } };
   }
   if (failed !== undefined) {
@@ -150,21 +149,21 @@ async function restore(
     if (chart && (waited || found.newest === undefined))
       await recreateSecrets(session, api, { ...inputs, chart });
     let seen: Found = found;
-    let description = descriptionOf(undefined, values);
     const isNew = !waited && found.newest === undefined && found.pending === undefined;
-    if (isNew) return { description };
+    if (isNew) return { description: descriptionOf(undefined, values) };
     let edited: StoredRelease | undefined;
     await beginUpgrade(session, inputs, {
       read: async () => (seen = await find(api, inputs)).newest,
       async repair() {
         edited = editedAndReplaced(seen, inputs);
-        ({ seen, description } = await reconcile(session, api, inputs, seen, values));
+        seen = await reconcile(session, api, inputs, seen);
         return seen.newest;
       },
     });
     // Only now, since a restart would disturb the dumps of the backup, and the check of the web apps before it.
     if (edited) await resetContainers(api, edited, "do");
-    return { description };
+    // The same as the read's, which the preview has shown.
+    return { description: descriptionOf(seen.newest, values) };
   } finally {
     api.close();
   }
@@ -179,36 +178,30 @@ function editedAndReplaced(
   const isEdited = surveyed.some(
     (one) => one.hasOwnContainers && Object.keys(one.differences).length > 0,
   );
-  return isEdited && replacedRevision([deployed], versions) !== undefined ? deployed : undefined;
+  return isEdited && hasOtherVersions(deployed, versions) ? deployed : undefined;
 }
 
-/** Deletes the records of unfinished revisions, and repairs the objects. @returns also the description for Helm */
+/** Repairs the objects, and marks an unfinished revision as failed. @returns the release afterwards */
 async function reconcile(
   session: Session,
   api: KubernetesApi,
   inputs: ReleaseObjectsInputs,
   found: Found,
-  values: ReleaseObjectsInputs["values"],
-): Promise<{ seen: Found; description: string }> {
-  let seen = found;
-  let uninstalled: number | undefined;
-  while (seen.pending !== undefined) {
-    const { revision, status } = seen.pending;
-    session.progress(`deleting the record of ${status} revision ${revision}`);
-    await (isUninstalled(status) ? forgetUninstalled : forget)(api, seen.pending);
-    if (isUninstalled(status)) uninstalled ??= revision;
-    seen = await find(api, inputs);
-  }
-  if (seen.failed && wasApplied(seen.failed)) await supersedeBy(api, seen.failed);
-  const replaced = replacedRevision([found.newest, seen.newest], inputs.versions);
+): Promise<Found> {
+  const { namespace, release, versions } = inputs;
+  const { newest, pending, failed } = found;
+  if (failed && wasApplied(failed)) await supersedeBy(api, failed);
+  // Nobody knows which objects an unfinished revision has written, and Helm will patch from the last deployed one.
+  const former = pending && (await lastDeployed(getFrom(api), namespace, release));
+  const surveyed = former ? await survey(api, former) : found.surveyed;
   // The version that Helm is about to replace must not start: the data may already be another's.
-  const kept = seen.surveyed.filter((one) => replaced === undefined || !isWorkload(one));
-  await repair(session, api, kept, inputs.namespace);
-  // Only Helm reinstalls the release, or starts those workloads again, so it has to run, whatever the state says about it.
-  const former = uninstalled ?? replaced;
-  const description =
-    former === undefined ? descriptionOf(seen.failed ?? seen.deployed, values) : insteadOf(former);
-  return { seen, description };
+  const isReplaced = [newest, former].some((one) => hasOtherVersions(one, versions));
+  const kept = surveyed.filter((one) => !isReplaced || !isWorkload(one));
+  await repair(session, api, kept, namespace);
+  if (pending === undefined) return found;
+  session.progress(`marking ${pending.status} revision ${pending.revision} as failed`);
+  await markFailed(api, pending);
+  return find(api, inputs);
 }
 
 /**

@@ -44,25 +44,14 @@ export async function recordsOf(
 }
 
 /**
- * Deletes the record of an unfinished or uninstalled revision. A killed Helm leaves one, as does `--keep-history`, and every
- * later operation refuses: "another operation is in progress", "has no deployed releases". The previous revision counts
- * again, and the next one takes over what the unfinished one created.
+ * Ends an unfinished or uninstalled revision. A killed Helm leaves one, as does `--keep-history`, and every later operation
+ * refuses: "another operation is in progress", "has no deployed releases". The record has to stay: Pulumi's plugin has read its
+ * values as the applied ones, so only a failed revision tells this run, or the next one, that Helm has work left.
  * @throws SilentApiError, RefusedError
  */
-export async function forget(api: KubernetesApi, { path }: Revision): Promise<void> {
-  await api.request({ method: "DELETE", path });
-}
-
-/**
- * Like `forget`, for an uninstalled revision. The release is still in the state, so the plugin will upgrade it, and Helm upgrades
- * only a release that has a record. So the last record is kept, as a failed revision.
- */
-export async function forgetUninstalled(api: KubernetesApi, revision: Revision): Promise<void> {
+export async function markFailed(api: KubernetesApi, revision: Revision): Promise<void> {
   const stored = await storedRelease(getFrom(api), revision);
-  if (stored === undefined) return;
-  const all = await listRevisions(getFrom(api), stored.namespace, stored.name);
-  if (all.length > 1) return forget(api, revision);
-  await setStatus(api, revision, stored, "failed");
+  if (stored !== undefined) await setStatus(api, revision, stored, "failed");
 }
 
 /** Whether a failed revision had written all its objects, and failed only while Helm waited for them. @see helm pkg/action/{install,upgrade}.go */

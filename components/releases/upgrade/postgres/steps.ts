@@ -27,7 +27,7 @@ export async function conversionsOf(
     ? newest
     : await lastDeployed(get, namespace, release);
   const running = images.split(" ");
-  // Helm may have started the new version in a revision whose record is gone.
+  // Helm may have started the new version in a revision that it has not finished.
   return planConversions(release, former?.config ?? {}, values, false).conversions.filter(
     (one) => running.includes(one.from.image) || !running.includes(one.to.image),
   );
