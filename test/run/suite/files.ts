@@ -53,8 +53,8 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
       backups/bad-days
       backups/large-volumes backups/operation-pairs backups/release-backups builds/builder
       builds/builds builds/dockerfiles cluster/hardening cluster/memory-and-old-state hosts/scripts
-      network/isolation network/mesh-migration operation/logs-and-metrics preview/plain-previews
-      storage/data-guards
+      network/isolation network/mesh-migration operation/logs-and-metrics preview/killed-releases
+      preview/plain-previews storage/data-guards
       storage/local-volumes twin/isolation upgrades/application-upgrades upgrades/postgres-upgrade
       web/access web/foreign-ingress`,
     bare: `applications/compose-migration applications/docker-migration

@@ -28,6 +28,7 @@ export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> =
   "plugins/objects": standIns,
   "plugins/release": standIns,
   "plugins/release-containers": releases,
+  "plugins/release-interruptions": releases,
   "plugins/release-objects": releases,
   "plugins/release-records": releases,
   "plugins/release-upgrades": releases,

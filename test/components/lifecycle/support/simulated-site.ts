@@ -153,11 +153,12 @@ export class SimulatedSite extends SimulatedHost {
     const repair = async () => {
       const found = cluster.stored();
       await this.step(actor, "repair");
-      if (found.info.status === "pending-upgrade") cluster.revisions.pop();
+      const pending = found.info.status === "pending-upgrade" && cluster.revisions.pop();
       const isReplaced = [found, cluster.stored()].some(
         (one) => !sameVersions(versionsIn(one), declared.images),
       );
       if (!isReplaced && cluster.stored().info.status === "deployed") cluster.scale(2);
+      if (pending) cluster.revisions.push({ ...pending, status: "failed" });
       return cluster.stored();
     };
     return this.withStackLock(actor, async () => {
