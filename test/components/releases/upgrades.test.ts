@@ -313,9 +313,9 @@ test("an upgrade waits for the backups, and the next release for its check", asy
   expect(waitsFor("next")).toContain("croft:releases:ReleaseCheck releases-wiki");
   const checks = graph.of("croft:releases:ReleaseCheck");
   expect(checks.map(({ name, secrets }) => [name, secrets])).toEqual([
-    ["releases-next", ["kubeconfig", "secrets"]],
-    ["releases-visits", ["kubeconfig", "revision", "secrets"]],
-    ["releases-wiki", ["kubeconfig", "secrets"]],
+    ["releases-next", ["kubeconfig", "secrets", "upgrade"]],
+    ["releases-visits", ["kubeconfig", "revision", "secrets", "upgrade"]],
+    ["releases-wiki", ["kubeconfig", "secrets", "upgrade"]],
   ]);
 });
 
