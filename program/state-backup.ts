@@ -48,12 +48,13 @@ export function backUpAfterRun(site: Site): void {
   const exited = new Promise((resolve) => child.once("exit", resolve));
   child.unref();
   child.channel?.unref();
-  savedState(stack).then(
+  const started = savedState(stack).then(
     ({ time }) => send(child, { stack, site, startedAt, formerStateTime: time, stateKey }),
     // The provider needs the state too, and fails the run with this error.
     () => child.disconnect(),
   );
   whenSucceeded(async () => {
+    await started;
     child.ref();
     send(child, "succeeded");
     if ((await exited) !== 0) process.exitCode = FAILED_AND_SAID_SO;

@@ -37,20 +37,27 @@ const states = new Map<string, Promise<StackState>>();
 
 /** As it was at the first call in this process, which the engine has started. */
 export function savedState(stack: string): Promise<StackState> {
-  if (!states.has(stack)) states.set(stack, exportState(stack));
+  if (!states.has(stack)) states.set(stack, exportDuringRun(stack).then(parseState));
   return states.get(stack)!;
 }
 
-async function exportState(stack: string): Promise<StackState> {
+/** A backend in a folder rewrites the attributes of the state in place, and an export at that moment fails with "EOF". */
+const ATTEMPTS = 5;
+
+/** What the engine has saved so far, with encrypted secrets. */
+export async function exportDuringRun(stack: string): Promise<string> {
   const args = ["stack", "export", "--stack", stack, "--non-interactive"];
   const options = { cwd: projectFolder(process.cwd()), maxBuffer: Infinity };
-  try {
-    return parseState((await promisify(execFile)("pulumi", args, options)).stdout);
-  } catch (error) {
-    throw new Error(
-      `the state of ${stack} cannot be read: ${(error as Error).message.trim()}\n` +
-        `\`pulumi stack export --stack ${stack}\` has to work here, so put the folder of pulumi on your PATH, and with Pulumi Cloud, ` +
-        "name the stack's organisation with `pulumi org set-default`",
-    );
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      return (await promisify(execFile)("pulumi", args, options)).stdout;
+    } catch (error) {
+      if (attempt < ATTEMPTS) continue;
+      throw new Error(
+        `the state of ${stack} cannot be read: ${(error as Error).message.trim()}\n` +
+          `\`pulumi stack export --stack ${stack}\` has to work here, so put the folder of pulumi on your PATH, and with Pulumi Cloud, ` +
+          "name the stack's organisation with `pulumi org set-default`",
+      );
+    }
   }
 }

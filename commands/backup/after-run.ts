@@ -17,11 +17,10 @@ import {
   type RecordedHost,
 } from "../../provider/ownership/owner";
 import { readRecord, writeRecord } from "../../provider/ownership/record";
-import { parseState, type StackState } from "../../provider/stack-state";
+import { exportDuringRun, parseState, type StackState } from "../../provider/stack-state";
 import { exportedPassphrase, type Workspace } from "../pulumi-cli";
 import type { Dialogue } from "../run";
 import { withSession } from "../site";
-import { exportState } from "../stack-state";
 import { type Report, reportVariable } from "./report";
 import { readProject, signerOf, type StackProject } from "./stack";
 import { backUpState, hasBackups } from "./state";
@@ -49,7 +48,7 @@ async function followRun(
   preparing?.catch(() => undefined);
   const hasSucceeded = await ended;
   try {
-    const exported = await exportState(stack, context);
+    const exported = await exportDuringRun(stack);
     const state = parseState(exported);
     // As after a first run that was refused, or a `destroy --run-program`.
     if (machinesIn(state).length === 0) return true;

@@ -90,7 +90,7 @@ find_snapshot() {
 # after the last good one.
 series_of_state() {
   if [ "$outcome" = succeeded ]; then echo "$SERIES"
-  elif [ "$outcome" = diverged ] || { [ -s "$NOTE" ] && [ "$created" \> "$(cat "$NOTE")" ]; }; then echo "$DIVERGED_SERIES"
+  elif [ "$outcome" = diverged ] || { [ -s "$NOTE" ] && expr "$created" \> "$(cat "$NOTE")" >/dev/null; }; then echo "$DIVERGED_SERIES"
   else echo "$FAILED_SERIES"
   fi
 }

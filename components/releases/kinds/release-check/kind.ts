@@ -4,8 +4,8 @@ import { asActivity, awaitOtherReleases } from "../../install/activity";
 import { withApi } from "../../live/with-api";
 import { readRecord } from "../../upgrade/record";
 import { checkRelease } from "./check";
-import { hasPassed } from "./passed";
-import { type ReleaseCheckInputs, revisionName } from "./resource";
+import { hasPassed, revisionName } from "./passed";
+import type { ReleaseCheckInputs } from "./resource";
 
 type Found = Partial<Pick<ReleaseCheckInputs, "unfinished" | "revision">>;
 

@@ -27,3 +27,6 @@ export async function repeatsDeployed(api: KubernetesApi, named: Named): Promise
   );
   return newest?.manifest === former?.manifest;
 }
+
+/** "web/7". In another namespace, the revisions of a release count from 1 again. */
+export const revisionName = (namespace: string, revision: number) => `${namespace}/${revision}`;

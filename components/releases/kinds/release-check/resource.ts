@@ -24,9 +24,6 @@ export interface ReleaseCheckInputs {
   readonly secrets: readonly string[];
 }
 
-/** "web/7". In another namespace, the revisions of a release count from 1 again. */
-export const revisionName = (namespace: string, revision: number) => `${namespace}/${revision}`;
-
 /**
  * What follows Helm. It waits for the pods of a release from images, starts what is still stopped since the backup, and fails if a
  * web app that answered before does not answer now. Every later run repeats it until the pods have been ready, and after an upgrade
