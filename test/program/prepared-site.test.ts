@@ -16,7 +16,9 @@ function commandsFor(text: string, secrets = secretsOf({})): string[] {
     preparedSite(examined(text), secrets);
     return [];
   } catch (error) {
-    return (error as Error).message.match(/(?<=npx croft )(?!restore)[^`"]+|(?<=pulumi )config set[^`]+/g)!;
+    return (error as Error).message.match(
+      /(?<=npx croft )(?!restore)[^`"]+|(?<=pulumi )config set[^`]+/g,
+    )!;
   }
 }
 
