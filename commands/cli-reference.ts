@@ -62,7 +62,7 @@ ${table("variable", environmentVariables)}
 ## Stack secrets
 
 Set each with \`npx croft secret set NAME\`. A site needs only those of the features that it uses. \`npx croft up\`
-generates \`backupPassphrase\`, \`secretSeed\`, \`grafanaPassword\`, and \`upsPassword\` for a NUT server of the site's own. The one setting that is
+generates \`backupPassphrase\`, \`secretSeed\`, \`grafanaPassword\`, \`stateKey\` if you type the passphrase, and \`upsPassword\` for a NUT server of the site's own. The one setting that is
 not secret is \`croft:inventory\`, the path of the stack's inventory. Its default is \`stacks/STACK.yaml\`.
 
 ${table("secret", stackSecrets)}

@@ -106,3 +106,10 @@ test("of two stacks that have found a host free, only the first gets it", async 
   await releaseHost(host, access);
   expect(await readRecord(host, access)).toEqual(free);
 });
+
+test("a replaced machine is free although it is still set up", async () => {
+  const host = new StandInHost({}, { "needrestart/conf.d/50-croft.conf": "" });
+  expect((await readRecord(host, access)).isInUse).toBe(true);
+  await releaseHost(host, access);
+  expect((await readRecord(host, access)).isInUse).toBe(false);
+});

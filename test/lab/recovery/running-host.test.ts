@@ -107,6 +107,14 @@ test("a replacement that it has begun is finished, and its site is taken over", 
   site.controlPlane = "b";
   expect([await site.rows(all), await database()]).toEqual([each(all, "one"), "17|one\n"]);
   await site.expectEmptyPreview();
+  const records = ["nuc", "nas", "b"].map(async (machine) =>
+    JSON.parse(await site.machines.on(machine, "cat /var/lib/croft/last-run.json")),
+  );
+  expect(await Promise.all(records)).toMatchObject([
+    { released: true },
+    { stack: "home" },
+    { stack: "home" },
+  ]);
 });
 
 test("a new volume is refused over a container's files, which its advice keeps", long, async () => {

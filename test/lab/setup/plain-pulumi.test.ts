@@ -145,6 +145,14 @@ test("a saved plan applies, and fails after an edit or a drift", long, async () 
   expect(await pulumi(up)).toContain("the machine has drifted");
 });
 
+test("another mesh key on a host is drift, and makes it no other stack's", long, async () => {
+  const keyOfNas = () => site.machines.on("nas", "wg show wg0 public-key");
+  const before = await keyOfNas();
+  await site.machines.on("nas", "wg genkey >/run/other-key; wg set wg0 private-key /run/other-key");
+  expect(await pulumi(up)).toContain("the machine has drifted");
+  expect(await keyOfNas()).toBe(before);
+});
+
 test("a copied stack is refused, and its destroy leaves the site as it is", long, async () => {
   const before = await fingerprints();
   const owner = /nuc belongs to the stack home of \S+\/datacentre, which last ran at .* UTC on /;

@@ -82,7 +82,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/registries": "applications/container-fields",
   "components/releases": `${upgrades} storage/data-guards applications/home-assistant
     applications/hung-applications applications/image-releases applications/library-and-jobs
-    applications/parallel-releases setup/single-node applications/slow-images
+    applications/parallel-releases setup/single-node applications/slow-images preview/killed-releases
     applications/failures`,
   "components/scripts": "hosts/scripts",
   "components/service-addresses": "network/ports web/routes-and-clients",
