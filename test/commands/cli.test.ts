@@ -23,7 +23,7 @@ test("docs/cli.md is what `npm run docs` writes", async () =>
 
 /** Croft and its test runner set these themselves, for their own child processes. */
 const internal =
-  /^CROFT_(BRIDGE|CREATE|HOST|HOST_KEY|LEASES|NAMED_RELEASES|REPLACING|SCRIPT|STACK|TEST_PRELOADED|TEST_KUBERNETES_PLUGIN|TEST_UNCHANGED|UPDATE|WAITS_FOR|WORK)$/;
+  /^CROFT_(BACKUP_REPORT|BRIDGE|CREATE|HOST|HOST_KEY|LEASES|NAMED_RELEASES|REPLACING|SCRIPT|STACK|TEST_PRELOADED|TEST_KUBERNETES_PLUGIN|TEST_UNCHANGED|UPDATE|WAITS_FOR|WORK)$/;
 
 test("the reference has every environment variable of the source, and no other", () => {
   const found = output(
