@@ -67,7 +67,10 @@ test.runIf(has("engine", "controlPlane"))(
         secrets: { word: "generated" },
         values: { word: "$(secret:wiki.word)" },
       };
-      const site = siteOf({ ...stackDocument("lab"), releases: { wiki, own } });
+      const declared = siteOf({ ...stackDocument("lab"), releases: { wiki, own } });
+      // The hosts do not exist, and one that cannot be asked would fail the run.
+      const hosts = declared.hosts.map((host) => ({ ...host, state: "offline" as const }));
+      const site = { ...declared, hosts };
       const args = { site, artifacts: everyArtifact(site), kubeconfig: plane.kubeconfig() };
       writeFileSync(join(project.folder, "args.json"), JSON.stringify(args));
       return project.pulumi("config", "set", "--secret", "croft:wiki.word", word);
