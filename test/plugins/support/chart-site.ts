@@ -16,7 +16,9 @@ const program = `
   const pulumi = require("@pulumi/pulumi");
   const { Provider } = require("@pulumi/kubernetes/provider");
   const declared = compiled("inventory/load").loadSite(compiled("components/layers").layers, { inventory: "site.yaml" });
-  const site = compiled("components/releases/charts/prerender").withRenderedCharts(declared, process.cwd());
+  const rendered = compiled("components/releases/charts/prerender").withRenderedCharts(declared, process.cwd());
+  // The hosts do not exist, and one that cannot be asked would fail the run.
+  const site = { ...rendered, hosts: rendered.hosts.map((host) => ({ ...host, state: "offline" })) };
   const kubeconfig = require("node:fs").readFileSync("kubeconfig", "utf8");
   const artifacts = { catalogue: compiled("artifacts/catalogue").catalogue(), lock: [] };
   new (compiled("components/releases/releases").Releases)("releases", {
