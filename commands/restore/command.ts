@@ -28,7 +28,7 @@ or file of it. With --to, the release keeps running.
 
 ${command("restore", "state [--stack STACK] [--at TIME]")}
 
-Fetches the stack's Pulumi state, as saved by \`${command("backup", "state")}\`, into restored/STACK in this project.
+Fetches the stack's Pulumi state, as the last update or \`${command("backup", "state")}\` has saved it, into restored/STACK in this project.
 
 ${command("restore", "--fetch-copy [--stack STACK] [--at TIME] [--yes]")}
 
