@@ -159,7 +159,11 @@ export class Datacentre extends pulumi.ComponentResource {
     // Before the releases, since an upgrade begins with a backup.
     const backups =
       site.backups &&
-      new Backups("backups", { site, hosts, mesh, secrets, ...(storage && { storage }) }, within);
+      new Backups(
+        "backups",
+        { site, hosts, mesh, secrets, sharedFiles: files, ...(storage && { storage }) },
+        within,
+      );
 
     const policies =
       kubernetes &&

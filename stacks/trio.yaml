@@ -88,7 +88,7 @@ releases:
     namespace: kafka
     chart: charts/kafka
     networkPolicy: { from: [kafka-ui] }
-    # A consistent backup would stop all brokers each night. Each message is on all three, so treat them as a queue and not as an archive.
+    # A consistent backup would pause all brokers each night. Each message is on all three, so treat them as a queue and not as an archive.
     allow: [no-backup]
     values:
       image: docker.io/apache/kafka:4.1.0

@@ -11,7 +11,7 @@ import { backUpState } from "./state";
 
 const usage = `${command("backup", "[--stack STACK]")}
 
-Backs up everything now: the state, and as in the night each host, the cluster and the releases, which are stopped briefly.
+Backs up everything now: the state, and as in the night each host, the cluster and the releases, which are paused briefly.
 A copy in a bucket follows at its usual time.
 
 ${command("backup", "state [--stack STACK]")}
@@ -22,7 +22,7 @@ encrypted with its own passphrase, which also authenticates the backup. Without 
 
 ${command("backup", "--release RELEASE [--stack STACK]")}
 
-Backs up a release that is listed in \`backups.releases\` now, like the nightly backup. The release is stopped briefly,
+Backs up a release that is listed in \`backups.releases\` now, like the nightly backup. The release is paused briefly,
 unless all its volumes are copied \`live\`. The backup continues on its host if this command ends. To cancel it, run this there
 as root: systemctl stop 'croft-backup-RELEASE@*'
 

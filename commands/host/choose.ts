@@ -1,4 +1,5 @@
 /** Chooses the backups that lost volumes come from. */
+import { timeInName } from "../../components/backups";
 import type { Archive, StoredBackup } from "../../components/lifecycle/data";
 import { duration } from "../../components/units";
 import { isInFolders, siteVolumes, volumeNamed } from "../../components/volumes";
@@ -197,8 +198,7 @@ async function chooseAmong(
 }
 
 /** In milliseconds. The name of a release's backup has it in UTC. For a host's, the workstation is taken to be in the same time zone. */
-export const timeOf = ({ name, time }: Archive) =>
-  Date.parse(name.split("@")[2] ?? "") || Date.parse(time);
+export const timeOf = ({ name, time }: Archive) => timeInName(name) || Date.parse(time);
 
 const describeTime = (archive: Archive) =>
   `${archive.time}, ${duration(Math.max(0, Date.now() - timeOf(archive)) / 1000)} ago`;

@@ -1,6 +1,7 @@
 /** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
 import { planCopy } from "../../components/backups";
 import { registryFolder } from "../../components/builds";
+import { refuseUnkeptOnHosts } from "../../components/lifecycle/data";
 import { withRenderedCharts } from "../../components/releases";
 import { listNames } from "../../components/units";
 import { pulumiOutput } from "../pulumi-cli";
@@ -141,6 +142,7 @@ async function planReplacement(
   const present = { ...context, site: withOffline(withStoredBackups(context.site, state), silent) };
   refuseMovedBackups(context.site, names, storedBackups(state));
   await refuseLostData(stack, names, stored, present);
+  if (silent.length === 0) await refuseUnkeptOnHosts(running, present);
   await previewNewSite(stack, entries, context);
 
   const site = withRenderedCharts(siteWith(entries, stack, context), context.project);

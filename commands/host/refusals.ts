@@ -1,7 +1,12 @@
 /** Whatever would make `pulumi up` refuse the new site, before anything is stopped. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { type DataPlaces, dataRefusals, planDataPlaces } from "../../components/releases";
+import {
+  type DataPlaces,
+  dataRefusals,
+  planDataPlaces,
+  storedMountsOf,
+} from "../../components/releases";
 import { inventoryOf, readInventory } from "../../inventory/project";
 import { proposedInventory, replacingVariable } from "../../inventory/replacement";
 import type { Site } from "../../inventory/site";
@@ -31,7 +36,17 @@ export async function refuseLostData(
   const declared = planDataPlaces(site, stack);
   const { faults, volumes } = planMoves(stored.volumes, declared.volumes, names);
   if (faults.length > 0) throw refusal(faults);
-  const refusals = await dataRefusals(session, declared, { ...stored, volumes });
+  // The replacement itself brings the paths of these hosts to their declared places.
+  const isElsewhere = ({ host = "" }: { readonly host?: string }) => !names.includes(host);
+  const mounts = Object.fromEntries(
+    Object.entries(storedMountsOf(stored, declared)).map(([key, sources]) => [
+      key,
+      Object.fromEntries(
+        Object.entries(sources).filter(([, source]) => "claim" in source || isElsewhere(source)),
+      ),
+    ]),
+  );
+  const refusals = await dataRefusals(session, declared, { ...stored, volumes, mounts });
   if (refusals.length > 0) throw refusal(refusals.map(({ text }) => text));
 }
 

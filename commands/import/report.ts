@@ -82,10 +82,9 @@ function addressLines(
 }
 
 const backupNotes = {
-  added:
-    "It is in `backups.releases`, so it is stopped briefly for a backup every night and before each upgrade.",
+  added: "It is in `backups.releases`, so it is backed up every night and before each upgrade.",
   covered:
-    "`backups.allReleases` covers it, so it is stopped briefly for a backup every night and before each upgrade.",
+    "`backups.allReleases` covers it, so it is backed up every night and before each upgrade.",
 };
 
 function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {

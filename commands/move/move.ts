@@ -6,6 +6,7 @@ import {
   requireWritable,
   routeBetween,
   surveyFolders,
+  refuseUnkeptInRelease,
   withLease,
 } from "../../components/lifecycle/data";
 import { runWatched } from "../../components/lifecycle";
@@ -71,6 +72,7 @@ export async function move(
     moves.some((one) => one.restarts && one.release === release),
   );
   const names = stopping.map(({ release }) => release.name);
+  for (const { release } of stopping) await refuseUnkeptInRelease(release, context);
   const pulls = await Promise.all(stopping.map(({ release }) => engine.check(release)));
   await requireRoom(copies, context);
   if (names.length > 0) say(await engine.preview(names));

@@ -11,6 +11,7 @@ import { changeNode, siteStopSeconds } from "../../components/kubernetes";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { Pool } from "../../provider/ssh/pool";
+import { refuseUnkeptOnHosts } from "../../components/lifecycle/data";
 import { Probes } from "../../provider/ssh/probes";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
@@ -25,6 +26,8 @@ export interface Steps {
   survey(host: Host, security: boolean): Promise<Survey>;
   /** @param leaving a host that is about to go down; the reasons against that are blocking problems too */
   problems(leaving?: Host): Promise<readonly HealthProblem[]>;
+  /** @throws UsageError if its pods have data outside their volumes */
+  refuseUnkept(host: Host): Promise<void>;
   download(survey: Survey): Promise<unknown>;
   /** Notes on the host that its turn has begun, and what was degraded then. */
   begin(host: Host, degraded: readonly string[]): Promise<unknown>;
@@ -76,6 +79,7 @@ export function stepsOn(
         ...risks.map((text): HealthProblem => ({ topic: "hosts", severity: "blocking", text })),
       ];
     },
+    refuseUnkept: (host) => refuseUnkeptOnHosts([host], context),
     download: (survey) => withApt(survey.host, "download_updates", { wanted: wantedOf(survey) }),
     begin: (host, degraded) => onHost(host, "write_note", { degraded: degraded.join("\n") }),
     end: (host) => onHost(host, "remove_note"),

@@ -27,6 +27,7 @@ export async function takeTurn(turn: Turn, context: TurnContext): Promise<void> 
     await steps.download(turn);
   }
   const degraded = textsOf(await untilHealthy(isBlocking, context, host));
+  if (turn.drains || turn.restart.length > 0) await steps.refuseUnkept(host);
   await steps.lock();
   await steps.begin(host, degraded);
   if (turn.drains) {
@@ -45,6 +46,7 @@ export async function takeTurn(turn: Turn, context: TurnContext): Promise<void> 
   if (reasons.length > 0) {
     // An update can take an hour, in which another host may have failed. Its own daemons may need the restart.
     await untilHealthy((problem) => isBlocking(problem) && !isOwn(problem, host), context, host);
+    await steps.refuseUnkept(host);
     say(`restarting (${reasons.join("; ")})`);
     await restart(host, context);
   }

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { checkHealth, downtimeRisks, peersOf } from "../../components/health";
+import { refuseUnkeptOnHosts } from "../../components/lifecycle/data";
 import { changeNode } from "../../components/kubernetes";
 import { switchOf } from "../../devices/switches";
 import { withRole } from "../../inventory/site";
@@ -64,6 +65,7 @@ export const powerCommand: Command<PowerArgs> = {
       },
       holdData: (hold) => holdData(hold, context),
       checkHealth: () => checkHealth(args.stack, context.site, context.env),
+      refuseUnkept: (hosts) => refuseUnkeptOnHosts(hosts, context),
       downtimeRisks: (hosts) =>
         downtimeRisks(
           context.session,

@@ -119,6 +119,7 @@ async function switchAll(
     act === "off"
       ? planOff(site, ours.filter(isOn), entireSite)
       : planOn(site, ours, { isOn, entireSite });
+  if (act === "off") await context.refuseUnkept(ours.filter(isOn));
   const silent = ours.filter((host) => !isOn(host));
   if (act === "off" && silent.length > 0)
     say(`${listNames(silent)}: no answer, so nothing is done there.`);

@@ -25,6 +25,8 @@ export interface PowerContext extends SiteContext {
   readonly holdData: (hold: boolean) => Promise<void>;
   readonly checkHealth: () => Promise<readonly HealthProblem[]>;
   /** The reasons why these hosts should not go down now. */
+  /** @throws UsageError if their pods have data outside their volumes */
+  readonly refuseUnkept: (hosts: readonly Host[]) => Promise<void>;
   readonly downtimeRisks: (hosts: readonly Host[]) => Promise<string[]>;
   readonly pause: (seconds: number) => Promise<void>;
 }

@@ -1,4 +1,4 @@
-import { releaseNamed, withLease } from "../../components/lifecycle/data";
+import { refuseUnkeptInRelease, releaseNamed, withLease } from "../../components/lifecycle/data";
 import type { SiteContext } from "../site";
 
 export interface RestartArgs {
@@ -13,6 +13,7 @@ export async function restart(
 ): Promise<boolean> {
   const release = releaseNamed(context.site, name);
   return withLease({ name: "restart", stack }, release, context, async (leased) => {
+    await refuseUnkeptInRelease(release, context);
     await leased.restart();
     const problem = await leased.awaitReady();
     context.say(`${name} has restarted, ${problem ? `but ${problem}` : "and is ready"}.`);

@@ -12,6 +12,7 @@ import {
   type OpenBackup,
   openBackup,
   otherOwners,
+  refuseUnkeptInRelease,
   releaseNamed,
   type RepositoryChoice,
   type Restored,
@@ -179,6 +180,7 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
     async (leased, context) => {
       const { say } = context;
       const { path, stack, at } = args;
+      await refuseUnkeptInRelease(release, context);
       const backup = await openBackup(
         chosen(name, await backupsOfRelease(release, args, context), at),
         context,

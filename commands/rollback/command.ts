@@ -20,7 +20,7 @@ then, writes its versions into the inventory and the lock file, and runs \`pulum
 kept beside the restored ones. If it is interrupted, run it again.
 
   --at TIME        go back to the newest backup whose time starts with TIME, like 2026-11-30
-  --with-paths     restore the \`path\` volumes that are backed up as \`stopped\` too, with what others have written there
+  --with-paths     restore the \`path\` volumes that are not backed up \`live\` too, with what others have written there
   --without-paths  leave those as they are. Without either option, it asks
   --yes            do not ask for confirmation; for scripts
 ${skipUsage}`;

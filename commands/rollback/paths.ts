@@ -4,24 +4,25 @@ import { UsageError } from "../command-line";
 import { type Dialogue, isYes } from "../run";
 
 export interface PathChoice {
-  /** Whether the `stopped` paths go back too. @default absent: the user is asked */
+  /** Whether the paths that are not `live` go back too. @default absent: the user is asked */
   readonly withPaths?: boolean;
   readonly yes: boolean;
 }
 
 /**
- * The `stopped` paths that a rollback restores. They may have a database that the new version has converted, but other
+ * The paths that a rollback restores, of those that are not `live`. They may have a database that the new version has converted, but other
  * software may write there too, so only the user can decide.
  * @throws UsageError if nobody has decided, and nobody is asked
  */
 export async function pathsToRestore(
-  { name: release, programs = [] }: Release,
+  { name: release, programs = [], rendering }: Release,
   backup: OpenBackup,
   { withPaths, yes }: PathChoice,
   { ask, say }: Dialogue,
 ): Promise<string[]> {
-  const mounted = programs.flatMap(({ volumes }) =>
-    volumes.flatMap((one) => ("path" in one ? one.path : [])),
+  const ofChart = rendering?.facts?.containers.flatMap(({ mounts }) => mounts) ?? [];
+  const mounted = [...programs.flatMap(({ volumes }) => volumes), ...ofChart].flatMap((mount) =>
+    "path" in mount ? mount.path : [],
   );
   const paths = backup.volumes
     .filter((one) => isHostPath(one) && !one.isLive && mounted.includes(one.name))

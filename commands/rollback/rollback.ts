@@ -1,4 +1,4 @@
-import { upgradeSuffix } from "../../components/backups";
+import { timeInName, upgradeSuffix } from "../../components/backups";
 import {
   backupsOfRelease,
   catchUp,
@@ -6,6 +6,7 @@ import {
   type LeasedRelease,
   newerFiles,
   openBackup,
+  refuseUnkeptInRelease,
   releaseNamed,
   type RepositoryChoice,
   type StoredBackup,
@@ -83,6 +84,7 @@ async function restoreAndRevert(
   const { site, session, say } = context;
   const { release } = leased;
   const { name } = release;
+  await refuseUnkeptInRelease(release, context);
   const named = { release: name, namespace: release.namespace };
   const backup = await openBackup(
     chooseBackup(args, await backupsOfRelease(release, args, context)),
@@ -204,7 +206,7 @@ function refuseOlderBackup(
 }
 
 /** In seconds since 1970. Only an archive's name has its time in UTC. */
-const timeOf = ({ name }: StoredBackup) => Date.parse(name.split("@")[2]!) / 1000;
+const timeOf = ({ name }: StoredBackup) => timeInName(name) / 1000;
 
 function announceVersions(
   name: string,

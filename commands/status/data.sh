@@ -2,7 +2,6 @@
 
 . ../../components/backups/live/bucket.sh
 . ../../components/backups/live/failures.sh
-. ../../components/releases/live/written.sh
 . ../../components/volumes/sizes/sizes.sh
 . ../../provider/waiting.sh
 
@@ -35,10 +34,6 @@ report_claim_sizes() { claim_sizes | factf declared; }
 report_paths() { printf '%s\n' "$folders" | folder_sizes | factf sizes; }
 
 report_unwritable() { printf '%s' "$folders" | timeout 8 xargs -d '\n' python3 -ISc "$UNWRITABLE" | factf unwritable; }
-
-report_misplaced() { find_misplaced 2>/dev/null | factf misplaced; }
-
-report_unkept() { find_unkept 2>/dev/null | factf unkept; }
 
 # Facts `sizes:NAME`, `downtime:RELEASE` and `problem:RELEASE` are the notes of the backups. Before the first backup,
 # `sizes` has those of $folders. The others are the notes of drills.

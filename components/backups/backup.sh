@@ -29,6 +29,7 @@ files() {
 }
 sizes() { sh "$SIZES_PROGRAM" || echo "the size of this backup was not recorded" >&2; }
 heal() { sh "$HEAL_PROGRAM" "$(cat "$HOME/repository")"; }
+settle_clock() { sh "$CLOCK_PROGRAM" "$(cat "$HOME/repository")"; }
 # Once a month, and after a failure, which may have led to a repair.
 check_archives() {
   [ -n "$(find "$HOME/archives-checked" -mtime -30 2>/dev/null)" ] || { sh "$CHECK_PROGRAM" --archives-only && touch "$HOME/archives-checked"; }
@@ -42,7 +43,7 @@ saved=yes
 if [ "${cluster-}" = yes ]; then snapshot || saved=no; fi
 # The backup of a release may have the repository for days.
 [ ! -e "$HOME/releases.lock" ] || flock "$HOME/releases.lock" true
-log=$({ { files || { heal && files; }; } && sizes && check_archives && refuse_links; } 2>&1)
+log=$({ settle_clock && { files || { heal && files; }; } && sizes && check_archives && refuse_links; } 2>&1)
 code=$?
 [ -z "$log" ] || printf '%s\n' "$log" >&2
 failed=1 damaged=0

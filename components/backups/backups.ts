@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import * as tls from "@pulumi/tls";
 import type { Host, Site } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
 import { AuthorizedKey } from "../../provider/kinds/authorized-key/resource";
 import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
@@ -13,11 +14,13 @@ import type { CephStorage } from "../storage/ceph-storage";
 import { writableFoldersOn } from "../volumes/writable";
 import { BucketCopy } from "./bucket-copy";
 import { HostBackup } from "./kinds/host-backup/resource";
+import { PathSizes } from "./kinds/path-sizes/resource";
 import { restoredFolder } from "./live/bucket";
 import {
   backupScriptPath,
   cephfsCacheVersion,
   checkScriptPath,
+  clockScriptPath,
   configuration,
   folderAt,
   healScriptPath,
@@ -29,9 +32,10 @@ import {
 } from "./live/places";
 import { type HostBackupPlan, passphraseSetting, planBackups } from "./plan";
 import { type CopyPlan, planCopy } from "./plan-copy";
-import { planReleaseBackups } from "./plan-releases";
+import { planReleaseBackups, type ReleaseBackupsPlan } from "./plan-releases";
 import {
   checkScript,
+  clockScript,
   healScript,
   renderBackupScript,
   renderBorgmatic,
@@ -52,6 +56,8 @@ export interface BackupsArgs {
   readonly mesh: Mesh;
   /** @default absent: no shared filesystem on this site */
   readonly storage?: CephStorage;
+  /** What has succeeded once the shared filesystems are mounted. */
+  readonly sharedFiles: readonly pulumi.Resource[];
   /** Must have passed `passphraseFaults` and `bucketKeyFaults`. */
   readonly secrets: Secrets;
 }
@@ -60,7 +66,7 @@ export interface BackupsArgs {
  * Nightly backups of every host, and of the releases that are named.
  *
  * Creates, for each host: its configuration; unless it is the backup server itself, a key that opens its own repository and
- * nothing else; the repository; the timer. With `copyTo`, also the BucketCopy.
+ * nothing else; the repository; the timer. With `copyTo`, also the BucketCopy, and with paths the PathSizes.
  *
  * Delete keeps what has been backed up.
  */
@@ -75,6 +81,7 @@ export class Backups extends pulumi.ComponentResource {
     const plans = planBackups(site);
     const ofReleases = planReleaseBackups(site);
     const copy = planCopy(site);
+    const measured = this.measurePaths(name, ofReleases, args);
     const repositories: pulumi.Resource[] = [];
     const forReleases: pulumi.Resource[] = [];
     for (const plan of plans) {
@@ -93,6 +100,7 @@ export class Backups extends pulumi.ComponentResource {
             [configuration]: renderBorgmatic(plan, keep),
             [backupScriptPath]: renderBackupScript(plan, writableFoldersOn(site, host)),
             [checkScriptPath]: checkScript,
+            [clockScriptPath]: clockScript,
             [healScriptPath]: healScript,
             [sizesScriptPath]: sizesScript,
             [`/etc/systemd/system/${unit}`]: service,
@@ -107,7 +115,8 @@ export class Backups extends pulumi.ComponentResource {
                 }),
           },
         },
-        { parent: this, dependsOn: [...ready] },
+        // The timer must not find a large path in the settings.
+        { parent: this, dependsOn: [...ready, ...(releases ? measured : [])] },
       );
       const keys =
         host === server
@@ -160,6 +169,35 @@ export class Backups extends pulumi.ComponentResource {
       new BucketCopy("bucket", { plan: copy, host, repositories, secrets }, { parent: this });
     }
     this.registerOutputs({});
+  }
+
+  /** None if the inventory names a mode for every `path`. */
+  private measurePaths(
+    name: string,
+    plan: ReleaseBackupsPlan | undefined,
+    { hosts, sharedFiles }: BackupsArgs,
+  ): PathSizes[] {
+    const paths = (plan?.releases ?? [])
+      .flatMap(({ paths }) => paths)
+      .filter(({ isDefault }) => isDefault);
+    if (paths.length === 0) return [];
+    const places = Object.fromEntries(
+      paths.map(({ name: path, release, host, folder, excluded }) => [
+        path,
+        {
+          release: release.name,
+          access: accessOf(host),
+          folder,
+          excluded: excluded.map((inner) => folder + inner.slice(path.length)),
+        },
+      ]),
+    );
+    // A share that is not mounted yet would count as empty.
+    const dependsOn = paths.flatMap(({ host, mountPoint }) =>
+      mountPoint === undefined ? hosts[host.name]!.ready : sharedFiles,
+    );
+    const inputs = { paths: Object.keys(places).sort(), places };
+    return [new PathSizes(name, inputs, { parent: this, dependsOn })];
   }
 
   /** The SSH key with which a host reaches its repository on the backup server, a downloaded copy of it, and one that it borrows. */

@@ -17,6 +17,7 @@ export {
   isUsableState,
   passphrase,
   releaseSeries,
+  timeInName,
   upgradeSuffix,
 } from "./live/places";
 export { breakLockAdvice, serverScript, staleHolder } from "./live/server";

@@ -1,12 +1,13 @@
 import { type Host, type Site, withRole } from "../../inventory/site";
-import { writablePaths } from "../releases/data/host-folders";
 import type { Allowance } from "../releases/schema/allowances";
 import { sharedFilesOf } from "../shared-files";
-import { volumesDirectory } from "../volumes/plan";
+import { sharedStorage } from "../volumes/live/folders";
+import type { PathVolume } from "../volumes/model";
+import { claimsVolumes, volumesDirectory } from "../volumes/plan";
 import { writablePathsOn } from "../volumes/writable";
 import { type HostBackupPlan, placeOf, planBackups } from "./plan";
 import type { ReleaseBackup } from "./schema";
-import { nodesOf, pathNodes } from "./volume-nodes";
+import { nodesOf, savedPaths } from "./volume-nodes";
 
 /** The backups of releases. */
 export interface ReleaseBackupsPlan {
@@ -26,9 +27,8 @@ export interface ReleaseBackupsPlan {
 export interface ReleaseBackupPlan extends ReleaseBackup {
   readonly namespace: string;
   readonly allow: readonly Allowance[];
-  /** All its writable `path` volumes. An empty one may be a sign that a stop would erase data. */
-  readonly paths: readonly string[];
-  readonly pathNodes: ReturnType<typeof pathNodes>;
+  /** The `path` volumes in its backup. */
+  readonly paths: readonly PathVolume[];
 }
 
 /** @returns undefined if `backups` names no release */
@@ -45,8 +45,8 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
   const usual = controlPlanes[0]!;
   const isStandIn = usual !== by.host && usual.state !== "present";
   const readers = named
-    .flatMap((backup) => Object.values(pathNodes(site, backup)))
-    .map((node) => node ?? by.host.name);
+    .flatMap((backup) => savedPaths(site, backup))
+    .map(({ location }) => (location === sharedStorage ? by.host.name : location));
   return {
     by,
     writablePaths: Object.fromEntries(
@@ -69,8 +69,9 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
         namespace,
         before: Object.fromEntries(running),
         allow,
-        paths: writablePaths(site, release),
-        pathNodes: pathNodes(site, backup),
+        paths: savedPaths(site, backup),
+        // Its paths may be `none`, or in the backup of another release.
+        ...(release.programs && !claimsVolumes(release) && { mayBeStateless: true as const }),
       };
     }),
   };

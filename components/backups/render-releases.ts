@@ -1,8 +1,10 @@
 import { posix } from "node:path";
 import { shellScripts } from "../../provider/shell-file";
+import { findUnkeptScript } from "../kubernetes/live/pods/unkept";
 import { packageFiles, runStored } from "../lifecycle/package";
 import { stallSeconds } from "../lifecycle/watchdog";
-import { foldersScript } from "../volumes/live/folders";
+import { foldersScript, sharedStorage } from "../volumes/live/folders";
+import type { PathVolume } from "../volumes/model";
 import { databaseFolders } from "../volumes/database-folders";
 import { borgEnvironment, detachedScript } from "./live/borg";
 import {
@@ -33,29 +35,26 @@ function settingsOf(
   { by, borrowed, directory, releases, writablePaths }: ReleaseBackupsPlan,
   keep: Backups["keep"],
 ) {
-  const misplacedScript = shellScripts(__dirname, "../releases/live/misplaced.sh");
   const sizesScript = shellScripts(__dirname, "live/sizes.sh", backupConstants);
   return {
     repository: by.repository,
     borrowed_repository: borrowed?.repository ?? "",
+    server: by.server?.name ?? new URL(by.repository).hostname,
     node: by.host.name,
     directory,
     keep,
     releases: Object.fromEntries(
-      releases.map(
-        ({ name, namespace, before, allow, paths, mayBeStateless, volumes, pathNodes }) => [
-          name,
-          {
-            namespace,
-            before,
-            allow,
-            paths,
-            may_be_stateless: mayBeStateless,
-            modes: volumes,
-            path_nodes: pathNodes,
-          },
-        ],
-      ),
+      releases.map(({ name, namespace, before, allow, paths, mayBeStateless, volumes }) => [
+        name,
+        {
+          namespace,
+          before,
+          allow,
+          paths: Object.fromEntries(paths.map(pathSettings)),
+          may_be_stateless: mayBeStateless,
+          modes: volumes,
+        },
+      ]),
     ),
     writable_paths: writablePaths,
     stall_seconds: stallSeconds,
@@ -79,11 +78,14 @@ function settingsOf(
       make_folder: foldersScript('make_folder "$1"'),
       start_backup: detachedScript("release=$1; start_backup"),
       use_borg: borgEnvironment,
-      find_misplaced: misplacedScript("folders=$1; find_misplaced 2>/dev/null"),
+      find_unkept: `request=$1\n${findUnkeptScript}`,
       note_sizes: sizesScript('note_sizes "$@"'),
     },
   };
 }
+
+const pathSettings = ({ name, location, coverage, excluded }: PathVolume) =>
+  [name, { node: location === sharedStorage ? null : location, mode: coverage, excluded }] as const;
 
 /** The unit retries until the cluster answers. */
 const resumeUnitText = `[Unit]

@@ -116,6 +116,7 @@ ${backupScript}`;
 
 const backupScript = shellFile(__dirname, "backup.sh", {
   CHECK_PROGRAM: checkScriptPath,
+  CLOCK_PROGRAM: backupConstants.CLOCK_PROGRAM,
   DAMAGE_PATTERN: backupConstants.DAMAGE_PATTERN,
   HEAL_PROGRAM: healScriptPath,
   RELEASES_PROGRAM: releasesScriptPath,
@@ -133,6 +134,12 @@ export const sizesScript = shellScripts(
 const borgScript = shellScripts(__dirname, "live/borg.sh", backupConstants);
 export const healScript = borgScript('heal_cache "$1"');
 export const checkScript = borgScript('check_all_archives "$@"');
+
+export const clockScript = shellScripts(
+  __dirname,
+  "live/clock.sh",
+  backupConstants,
+)('settle_clock "$@"');
 
 export function renderUnit({ cluster }: Pick<HostBackupPlan, "cluster">): string {
   return `[Unit]

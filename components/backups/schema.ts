@@ -30,13 +30,13 @@ export interface ReleaseBackup {
   readonly mayBeStateless?: true;
   /** Like `before`, for the copy of a drill. @default absent: none */
   readonly check?: Readonly<Record<string, string>>;
-  /** By a volume's name, or by its `path`. @default absent: volumes with a size are `stopped`, and paths are `none` */
+  /** By a volume's name, or by its `path`. @default absent: `paused`, and `live` for a `path` that several releases write */
   readonly volumes?: Readonly<Record<string, BackupMode>>;
 }
 
-const backupMode = oneOf(["stopped", "live", "none"]);
+const backupMode = oneOf(["paused", "stopped", "live", "none"]);
 
-/** Whether a volume is copied while its release is stopped, while it runs, or not at all. */
+/** Whether a volume is copied while its writers are paused or stopped, while they run, or not at all. */
 export type BackupMode = z.infer<typeof backupMode>;
 
 /** Where the backups are. Each host has a repository of its own. */
@@ -151,9 +151,9 @@ const release = z
       .record(z.string(), backupMode)
       .optional()
       .describe(
-        "How volumes are copied, by a volume's name or its `path`: `stopped` for a database, `live` for a " +
-          "[library](backups.md#large-volumes) that is copied while the release runs, and `none` for a cache. By default, a " +
-          "volume with a size is `stopped`, and a `path` is `none`.",
+        "How volumes are copied, by a volume's name or its `path`: `paused` for a database, `stopped` to replace " +
+          "its pods for the copy, `live` for a [library](backups.md#large-volumes) that is copied while the release runs, and " +
+          "`none` for a cache. The default is `paused`, and `live` for [a `path`](backups.md#paths) that several releases write.",
       )
       .meta({ examples: [{ library: "live", thumbnails: "none" }] }),
   })
@@ -231,7 +231,7 @@ const schema = z
     releases: named(release)
       .optional()
       .describe(
-        "Releases whose volumes are backed up separately, by name. Each is stopped briefly at night, so that the " +
+        "Releases whose volumes are backed up separately, by name. Each is paused briefly at night, so that the " +
           "backup of a database is consistent, and is backed up before each upgrade.",
       )
       .meta({ examples: [{ wiki: {} }] }),

@@ -4,7 +4,8 @@ import { shown } from "../../inventory/one-line";
 import { ownValue } from "../../inventory/source";
 import { suggest } from "../../inventory/suggest";
 import { claimName } from "../releases/containers/containers";
-import { type DraftContainer, found } from "../releases/validate/drafts";
+import { type DraftContainer, draftContainers, found } from "../releases/validate/drafts";
+import { isSystemPath } from "../volumes/backup-modes";
 import { databaseAt } from "../volumes/database-folders";
 
 /** A volume as one container mounts it. */
@@ -12,6 +13,8 @@ interface Mount {
   /** The volume's name, or its `path`. */
   readonly key: string;
   readonly mountPath: string;
+  /** Whether it is backed up by default. */
+  readonly isData: boolean;
 }
 
 const isPath = (key: string) => key.startsWith("/");
@@ -25,7 +28,8 @@ export function chartVolumeFindings(draft: Draft, release: string): Finding[] {
     found(
       ["backups", "releases", release, "volumes", key],
       key.includes("/") &&
-        "is a path, but the volumes of a chart go by the names of their claims; rename it to a name from `npx croft kubectl -- get pvc -A`, like data",
+        !isPath(key) &&
+        "has a slash, but the volumes of a chart go by the names of their claims; rename it to a name from `npx croft kubectl -- get pvc -A`, like data",
     ),
   );
 }
@@ -44,6 +48,7 @@ export function volumeFindings(
   const path = ["backups", "releases", release];
   const modes = modesOf(draft, release);
   const mounts = containers.flatMap(mountsOf);
+  const everyMount = draftContainers(draft).flatMap(mountsOf);
   const keys = [...new Set(mounts.map(({ key }) => key))];
   if (keys.length === 0) return found(path, "has no volume to back up; remove this");
 
@@ -51,17 +56,19 @@ export function volumeFindings(
     found(
       [...path, "volumes", key],
       keys.includes(key)
-        ? mode === "live" && databaseFault(key, mounts)
+        ? mode === "live" && databaseFault(key, isPath(key) ? everyMount : mounts)
         : unknownFault(release, key, mounts),
     ),
   );
-  const isCopied = (key: string) =>
-    (ownValue(modes, key) ?? (isPath(key) ? "none" : "stopped")) !== "none";
-  if (findings.length > 0 || draft.hasRefused(path) || keys.some(isCopied)) return findings;
+  const isCopied = ({ key, isData }: Mount) =>
+    (ownValue(modes, key) ?? (isData ? "paused" : "none")) !== "none";
+  if (findings.length > 0 || draft.hasRefused(path) || mounts.some(isCopied)) return findings;
+  // That is how an owner answers the refusal of a large `path`.
+  if (keys.every(isPath) && Object.keys(modes).length > 0) return [];
   return found(
     path,
     Object.keys(modes).length === 0
-      ? `has no volume with a size, and a \`path\` is backed up only if it is named; write { volumes: { ${shown(keys[0]!)}: stopped } }`
+      ? `has only paths of the system or that it does not write to, which are backed up only if they are named; write { volumes: { ${shown(keys[0]!)}: paused } }`
       : "leaves out every volume, so its backups would be empty; remove this, and give the release `allow: [no-backup]`",
   );
 }
@@ -70,7 +77,7 @@ function databaseFault(key: string, mounts: readonly Mount[]): string | undefine
   const { mountPath } = mounts.find((one) => one.key === key && databaseAt(one.mountPath)) ?? {};
   return (
     mountPath &&
-    `is mounted at ${shown(mountPath)}, where ${databaseAt(mountPath)} keeps its data, and a copy of a running database may not start; write stopped`
+    `is mounted at ${shown(mountPath)}, where ${databaseAt(mountPath)} keeps its data, and a copy of a running database may not start; write paused`
   );
 }
 
@@ -89,6 +96,8 @@ function unknownFault(release: string, key: string, mounts: readonly Mount[]): s
 function mountsOf({ name, config }: DraftContainer): Mount[] {
   return Object.entries(config.volumes ?? {}).map(([mountPath, volume]) => {
     const written = typeof volume === "object" ? (volume.path ?? volume.name) : undefined;
-    return { key: written ?? claimName(name, mountPath), mountPath };
+    const key = written ?? claimName(name, mountPath);
+    const isReadOnly = typeof volume === "object" && volume.readOnly === true;
+    return { key, mountPath, isData: !isPath(key) || (!isReadOnly && !isSystemPath(key)) };
   });
 }

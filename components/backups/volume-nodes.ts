@@ -1,18 +1,14 @@
 import type { Site } from "../../inventory/site";
 import { isWithRelease } from "../volumes/backup-modes";
 import { sharedStorage } from "../volumes/live/folders";
-import { isClaim, isPath, volumesOf } from "../volumes/model";
+import { isClaim, isPath, type PathVolume, volumesOf } from "../volumes/model";
 import type { ReleaseBackup } from "./schema";
 
-/** The `path` volumes in a release's backup, each with the node that has it, or null on a shared filesystem. */
-export function pathNodes(site: Site, backup: ReleaseBackup): Record<string, string | null> {
-  return Object.fromEntries(
-    volumesOf(site, backup)
-      .filter(isPath)
-      .filter(({ coverage }) => isWithRelease(coverage))
-      .map(({ name, location }) => [name, location === sharedStorage ? null : location]),
-  );
-}
+/** The `path` volumes in a release's backup. */
+export const savedPaths = (site: Site, backup: ReleaseBackup): PathVolume[] =>
+  volumesOf(site, backup)
+    .filter(isPath)
+    .filter(({ coverage }) => isWithRelease(coverage));
 
 /** The nodes that copy a volume of this release from their own disks. */
 export function nodesOf(site: Site, backup: ReleaseBackup): string[] {
@@ -21,6 +17,8 @@ export function nodesOf(site: Site, backup: ReleaseBackup): string[] {
     .filter(({ location }) => location !== sharedStorage);
   return [
     ...local.map(({ host }) => host.name),
-    ...Object.values(pathNodes(site, backup)).flatMap((node) => node ?? []),
+    ...savedPaths(site, backup).flatMap(({ location }) =>
+      location === sharedStorage ? [] : location,
+    ),
   ];
 }

@@ -26,6 +26,7 @@ import {
   planCluster,
   siteStopSeconds,
 } from "./plan";
+import { acceptedLosses } from "./live/pods/unkept";
 import { renderCni, renderFlannel } from "./render-flannel";
 import { renderKubeadm } from "./render-kubeadm";
 import { renderKubeconfig } from "./render-kubeconfig";
@@ -106,6 +107,7 @@ export class KubernetesCluster extends pulumi.ComponentResource {
       unit: renderKubeletUnit(node, stopSeconds),
       reservedMiB: node.reservedMiB,
       kubeletConfig: renderKubeletOptions(plan),
+      acceptedLosses: acceptedLosses(site),
       ...(plan.hardened && { strictModes: true as const }),
       network: renderCni(),
       labels: node.labels,

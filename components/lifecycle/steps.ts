@@ -31,7 +31,7 @@ export interface Steps {
   run_in_container: [{ pod: string; container: string; script: string }, string | null];
 }
 
-/** The class `Upgrade` of croft_lifecycle/backup.py. */
+/** The class `Upgrade` of croft_lifecycle/last_pass.py. */
 interface UpgradeBackup {
   readonly is_retry: boolean;
   readonly recorded: string;

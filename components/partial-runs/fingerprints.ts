@@ -65,7 +65,12 @@ export function planFingerprints(site: Site): Fingerprints {
       ...without(container, ownContainerFields),
       build: container.build !== undefined,
     })),
-    rendering: release.rendering?.facts && without(release.rendering.facts, ownChartFacts),
+    rendering: release.rendering?.facts && {
+      ...without(release.rendering.facts, ownChartFacts),
+      containers: release.rendering.facts.containers.map((container) =>
+        without(container, ["image"]),
+      ),
+    },
     backup: backups?.releases?.find(({ name }) => name === release.name),
   });
   return {

@@ -7,6 +7,7 @@ import { standingOf } from "../../provider/ssh/standing";
 import { downtimeRisks, noOtherControlPlane } from "../health/downtime";
 import { settle, shutDown, type SwitchedHost, switchOn } from "./switch";
 import { changeNode } from "../kubernetes/live/node/drain";
+import { drainRefusals } from "../kubernetes/live/pods/unkept";
 import type { MachineInputs } from "../host/kinds/machine/resource";
 
 type Inputs = Pick<MachineInputs, "access" | "switching">;
@@ -22,13 +23,14 @@ export async function powerOf({ access }: Inputs): Promise<"on" | "off"> {
 }
 
 /** Why the host may not be stopped now. It has to be drained, which takes another control plane. */
-export async function stopFaults(
-  reader: Reader,
-  { access: { host }, switching }: Inputs,
-): Promise<string[]> {
-  const { controlPlanes } = switching;
+export async function stopFaults(reader: Reader, { access, switching }: Inputs): Promise<string[]> {
+  const { host } = access;
+  const { controlPlanes, acceptedLosses = [] } = switching;
   if (controlPlanes && except(host, controlPlanes).length === 0) return [noOtherControlPlane];
-  return downtimeRisks(reader, [host], switching);
+  return [
+    ...(await downtimeRisks(reader, [host], switching)),
+    ...(await drainRefusals(reader, controlPlanes ? [awake(access)] : [], acceptedLosses)),
+  ];
 }
 
 /** Drains the host, shuts it down, and cuts its power. */

@@ -3,6 +3,7 @@ import { names } from "../../devices/passwords";
 import type { Host, Site } from "../../inventory/site";
 import { peersOf } from "../health/downtime";
 import type { Switching } from "../host/kinds/machine/resource";
+import { acceptedLosses } from "../kubernetes/live/pods/unkept";
 import type { Secrets } from "../secrets";
 
 /** The input `switching` of a host's Machine. It lists other hosts only while this one is declared stopped. */
@@ -12,6 +13,9 @@ export function switchingOf(site: Site, host: Host, secrets: Secrets): pulumi.In
     outlet !== undefined && (outlet.kind === "ipmi" || outlet.kind === "digital-loggers")
       ? secrets.get(names[outlet.kind].secret)
       : undefined;
-  const plain = { ...(outlet && { outlet }), ...(state === "stopped" && peersOf(site, [host])) };
+  const plain = {
+    ...(outlet && { outlet }),
+    ...(state === "stopped" && { ...peersOf(site, [host]), acceptedLosses: acceptedLosses(site) }),
+  };
   return password?.apply((secret) => ({ ...plain, password: secret })) ?? plain;
 }

@@ -31,7 +31,7 @@ export {
   storedMounts,
 } from "./data/mounts";
 export { planDataPlaces } from "./data/places";
-export { type DataPlaces, dataRefusals } from "./data/refusals";
+export { type DataPlaces, dataRefusals, storedMountsOf } from "./data/refusals";
 export { arrivals } from "./data/relocations";
 export { sharedWriterWarnings } from "./data/shared-writers";
 export { diagnosePods, latestPods, renderDiagnoses } from "./diagnosis/diagnose";

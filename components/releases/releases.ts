@@ -101,7 +101,7 @@ export class Releases extends pulumi.ComponentResource {
     const done = new Map<string, pulumi.Resource[]>();
     const secretValues = secretValuesOf(site, args.secrets);
     const guard = dataGuard(name, site, secretValues, this);
-    const guarded = [...args.standsOn, ...(guard ? [guard] : [])];
+    const guarded = [...args.standsOn, guard];
     const bindings = volumeBindings(name, site, args.kubeconfig, {
       parent: this,
       dependsOn: guarded,

@@ -1,11 +1,13 @@
 /** The model of a site's data: whose they are, where they are, and how they are backed up. */
-import type { Site } from "../../inventory/site";
+import { type Site, withRole } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
-import { type Coverage, coverageOf, isInFolders, isWithRelease } from "./backup-modes";
+import { type Coverage, coverageOf, isInFolders } from "./backup-modes";
 import { chartClaims } from "./charts";
+import { databaseAt } from "./database-folders";
 import { type Folders, type Location, sharedStorage } from "./live/folders";
 import { locationOf } from "./live/local-disk";
-import { localVolumes } from "./local";
+import { localVolumes, localVolumesOf } from "./local";
+import { withPathCoverage } from "./path-coverage";
 import { type Place, placeAt, placeOfPath, sharedFilesAt } from "./places";
 import { claimFolder } from "./plan";
 
@@ -26,7 +28,7 @@ interface OfRelease extends Located {
   readonly release: Release;
   /** As in its backups: the claim's name, or the `path`. */
   readonly name: string;
-  /** In the order of the containers. Empty for a chart, whose containers the inventory does not show. */
+  /** In the order of the containers. Empty for the claim of a chart. */
   readonly mounts: readonly Mount[];
 }
 
@@ -41,6 +43,12 @@ export interface ClaimVolume extends OfRelease {
 /** A `path`. Its `folder` is another one on the host that exports it. */
 export interface PathVolume extends OfRelease {
   readonly kind: "path";
+  /** Whether a well-known database keeps its data in it. */
+  readonly isDatabase: boolean;
+  /** Whether the inventory names no mode for its backup. */
+  readonly isDefault: boolean;
+  /** The folders in it that its backup leaves out. */
+  readonly excluded: readonly string[];
 }
 
 export type Volume = ClaimVolume | PathVolume;
@@ -144,47 +152,67 @@ function planVolumesOf(site: Site): Volume[] {
   const all = new Map<string, Volume>();
   const add = (volume: Volume, ...mounts: Mount[]) => {
     const key = [volume.release.name, volume.name, volume.location].join("\n");
-    all.set(key, { ...volume, mounts: [...(all.get(key)?.mounts ?? []), ...mounts] });
+    const former = all.get(key);
+    const merged = former?.kind === "path" && former.isDatabase ? former : volume;
+    all.set(key, { ...merged, mounts: [...(former?.mounts ?? []), ...mounts] });
   };
   const ofCharts = chartClaims(site).filter(({ location }) => location !== undefined);
   for (const release of site.releases) {
     const { namespace, programs = [] } = release;
-    for (const { name: container, pod, volumes } of programs)
+    for (const { name: container, pod, volumes, environment } of programs)
       for (const { mountPath, readOnly, ...source } of volumes)
         add(
           "claim" in source
             ? claimOf(release, `${namespace}/${source.claim}`, source.size)
-            : pathOf(site, release, source.path, programs.find(({ name }) => name === pod)?.host),
+            : pathOf(
+                site,
+                release,
+                source.path,
+                programs.find(({ name }) => name === pod)?.host,
+                holdsDatabase(mountPath, environment["PGDATA"]),
+              ),
           { container, mountPath, readOnly },
         );
     for (const { claim, size } of ofCharts.filter((one) => one.release === release))
       add(claimOf(release, claim, size));
+    for (const { name: container, host, pgdata, mounts } of release.rendering?.facts?.containers ??
+      [])
+      for (const { path, mountPath, readOnly } of mounts) {
+        const node = host ?? onlyNodeOf(site, release);
+        if (path === undefined || readOnly || !(node || sharedFilesAt(site, path))) continue;
+        const volume = pathOf(site, release, path, node, holdsDatabase(mountPath, pgdata));
+        add(volume, { container, mountPath, readOnly });
+      }
   }
-  return withEnclosingPaths(site, [...all.values()]);
+  const volumes = [...all.values()];
+  const isCopied = (path: PathVolume) => namedAmong(volumes, path.release, path.name) === path;
+  const paths = withPathCoverage(site, volumes.filter(isPath), isCopied);
+  return volumes.map((volume) => (isPath(volume) ? paths.shift()! : volume));
 }
 
-function pathOf(site: Site, release: Release, path: string, host: string | undefined): PathVolume {
+/** The node of a chart's pods that select none; undefined if there are several. */
+function onlyNodeOf(site: Site, release: Release): string | undefined {
+  const workers = withRole(site, "worker");
+  if (workers.length === 1) return workers[0]!.name;
+  return site.volumes?.colocate && localVolumesOf(site, release)[0]?.host;
+}
+
+const holdsDatabase = (mountPath: string, pgdata: unknown) =>
+  databaseAt(mountPath) !== undefined ||
+  (typeof pgdata === "string" && isWithin(pgdata, mountPath));
+
+/** Its coverage depends on all other paths. */
+function pathOf(
+  site: Site,
+  release: Release,
+  path: string,
+  host: string | undefined,
+  isDatabase: boolean,
+): PathVolume {
   const place = placeOfPath(site, path, host);
   return {
-    ...{ ...place, kind: "path", release, name: path, mounts: [] },
+    ...{ ...place, kind: "path", release, name: path, mounts: [], isDatabase },
     location: sharedFilesAt(site, path) ? sharedStorage : place.host.name,
-    coverage: coverageOf(site, release.name, path, isInFolders(site, place.folder, path)),
+    ...{ coverage: "uncovered", isDefault: true, excluded: [] },
   };
-}
-
-/** A release's backup has a `path` on one node only, and with all other paths that lie in it. */
-function withEnclosingPaths(site: Site, volumes: readonly Volume[]): Volume[] {
-  const saved = volumes
-    .filter(isPath)
-    .filter(({ coverage }) => isWithRelease(coverage))
-    .filter((one) => namedAmong(volumes, one.release, one.name) === one);
-  return volumes.map((one) => {
-    if (one.kind === "claim" || saved.includes(one)) return one;
-    const isEnclosed = saved.some(
-      (outer) => outer.location === one.location && isWithin(one.name, outer.name),
-    );
-    if (isEnclosed || isInFolders(site, one.folder, one.name))
-      return { ...one, coverage: "folder" };
-    return isWithRelease(one.coverage) ? { ...one, coverage: "uncovered" } : one;
-  });
 }

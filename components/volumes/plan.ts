@@ -74,22 +74,33 @@ export function planVolumes(site: Site): VolumesPlan | undefined {
 
 /** The inputs of LocalVolumes. @returns undefined if there is no local volume, and none to erase */
 export function planLocalVolumes(site: Site) {
-  const declared = site.releases.flatMap(({ namespace, programs = [] }) =>
-    programs
-      .flatMap(({ volumes }) => volumes)
-      .flatMap((volume) => ("claim" in volume ? `${namespace}/${volume.claim}` : [])),
-  );
   const local = localVolumes(site);
   const hosts = Object.fromEntries(local.map((one) => [one.claim, locationOf(one)]));
-  const { erase = [], abandon } = site.volumes ?? {};
-  const erased = erase.filter((claim) => !declared.includes(claim) && !(claim in hosts));
+  const { erase: erased = [], abandon } = site.volumes ?? {};
   if (local.length + erased.length === 0) return undefined;
   return {
     hosts,
     erased,
-    ...(abandon && { abandoned: abandon }),
+    ...(abandon && { abandoned: abandon.filter((entry) => !entry.startsWith("/")) }),
     workers: withRole(site, "worker").map(accessOf),
   };
+}
+
+/** Such an entry would stay armed, and erase the volume's future data once its release is removed. */
+export function eraseFaults({ volumes, releases }: Site): ComponentFault[] {
+  return releases.flatMap(({ name, namespace, programs = [], rendering }) => {
+    const own = programs.flatMap((container) =>
+      container.volumes.flatMap((volume) => ("claim" in volume ? volume.claim : [])),
+    );
+    const ofChart = Object.values(rendering?.facts?.claims ?? {}).flat();
+    return [...new Set([...own, ...ofChart])]
+      .map((claim) => `${namespace}/${claim}`)
+      .filter((claim) => volumes?.erase.includes(claim))
+      .map((claim) => ({
+        path: "volumes.erase",
+        reason: `${claim} is a volume of ${name}; remove it from this list. To erase its data, remove the volume from the release instead`,
+      }));
+  });
 }
 
 /** None for a site without volumes. */

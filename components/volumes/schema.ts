@@ -14,7 +14,7 @@ export interface Volumes {
   readonly localCharts?: boolean;
   /** Releases from images have it as `host` already. @default absent: pods without a local volume run on any worker */
   readonly colocate?: true;
-  /** Claims whose data a release may leave behind, likewise. @default absent: none */
+  /** Claims, paths, pods and containers whose data may be left behind, sorted. @default absent: none */
   readonly abandon?: readonly string[];
 }
 
@@ -38,6 +38,12 @@ const claim = text((value) =>
     ? undefined
     : `${shown(value)} is not a claim; write its namespace and name, like wiki/pages`,
 ).meta({ pattern: claimPattern.source });
+
+const abandoned = text((value) =>
+  claimPattern.test(value) || value.startsWith("/")
+    ? undefined
+    : `${shown(value)} is not a claim or a path; write its namespace and name, like wiki/pages`,
+).meta({ pattern: `${claimPattern.source}|^/` });
 
 const schema = z
   .strictObject({
@@ -71,17 +77,17 @@ const schema = z
       .array(claim)
       .optional()
       .describe(
-        "PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. If the claim no longer exists, `npx croft " +
-          "up` erases its data. Otherwise, the data is erased when the claim is deleted.",
+        "PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. `npx croft up` erases the data of one that " +
+          "no longer exists, or that it deletes. No release may declare it.",
       )
       .meta({ examples: [["wiki/pages"]] }),
     abandon: z
-      .array(claim)
+      .array(abandoned)
       .optional()
       .describe(
-        "PersistentVolumeClaims that a release may stop using, as `NAMESPACE/NAME`, even though it then starts on an " +
-          "empty volume. The old data stays on disk. `RELEASE/CONTAINER` gives up the files that a container has written where it " +
-          "[gets a volume](data-safety.md#a-volume-that-is-added-too-late).",
+        "Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](data-safety.md#a-volume-that-would-be-left-behind), " +
+          "even though it then starts empty. Their data stay on disk. `NAMESPACE/POD` gives up a pod's " +
+          "[data outside its volumes](data-safety.md#data-outside-volumes), and `RELEASE/CONTAINER` those that a new volume hides.",
       )
       .meta({ examples: [["wiki/db-var-lib-mysql"]] }),
   })

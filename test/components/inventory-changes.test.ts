@@ -19,7 +19,8 @@ async function changeOf(stack: string, change: (document: Document) => void) {
 
 /** Without inputs that only say how hosts are reached, since many resources hold the accesses of all members. */
 function loud(changed: Record<string, string[]>): Record<string, string[]> {
-  const silent = /^(access|members|peers|nodes|candidates|controlPlanes|fencing)$|^hosts\[\d+\]/;
+  const silent =
+    /^(access|members|peers|nodes|candidates|controlPlanes|fencing|volumeHosts|workers|upgrade)$|^hosts\[\d+\]/;
   return Object.fromEntries(
     Object.entries(changed)
       .map(([name, inputs]) => [name, inputs.filter((input) => !silent.test(input))] as const)

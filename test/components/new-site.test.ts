@@ -66,13 +66,14 @@ releases:
     ).toEqual([
       { name: "chart", before: {}, mayBeStateless: true },
       { name: "db", before: { db: "sync" } },
+      { name: "films", before: {} },
       { name: "wiki", before: {} },
     ]));
 
   test.each([
     ["releases: { db: {} }", ["wiki/wiki-d", "/srv/share/films"]],
-    ["allReleases: true", ["/srv/share/films"]],
-    ["allReleases: true, folders: [/srv/share/films]", []],
+    ["allReleases: true", []],
+    ["releases: { db: {}, wiki: {} }, folders: [/srv/share/films]", []],
     ["folders: [/srv/home]", []],
   ])("with %s, `check` names %j", (fields, names) => expect(uncovered(fields)).toEqual(names));
 });

@@ -14,7 +14,11 @@ export interface Linter {
 const cached = (name: string) =>
   `--cache --cache-strategy content --cache-location dist/.${name}cache`;
 
-const packages = "components/lifecycle/croft_lifecycle components/storage/fencing/croft_fencing";
+const packages = [
+  "components/kubernetes/live/pods/unkept.py",
+  "components/lifecycle/croft_lifecycle",
+  "components/storage/fencing/croft_fencing",
+].join(" ");
 
 export const linters: readonly Linter[] = [
   {

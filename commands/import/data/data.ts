@@ -2,6 +2,7 @@ import { leastFreeGibibytes } from "../../../components/kubernetes";
 import {
   type LeasedRelease,
   mirror,
+  refuseUnkeptInRelease,
   requireWritable,
   type Route,
   rsync,
@@ -70,6 +71,11 @@ async function importInto(
   const { release } = leased;
   const { host, folder, name } = volume;
   if (volume.kind === "claim") await requireWritable(volume.location, volume.claim, context);
+  // What the container has written there may be the very source.
+  const covered = Object.fromEntries(
+    volume.mounts.map(({ container, mountPath }) => [container, [mountPath]]),
+  );
+  await refuseUnkeptInRelease(release, context, covered);
   const old = await inspectSource(source, env);
   const target = await inspectTarget(volume, source, context);
   const local = old.identity === target.identity;

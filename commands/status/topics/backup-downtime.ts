@@ -1,5 +1,5 @@
 import { parseSizeNote, releaseSeries } from "../../../components/backups";
-import { databaseAt, declaredMode } from "../../../components/volumes";
+import { databaseAt, declaredMode, volumeNamed } from "../../../components/volumes";
 import type { Problem, Survey } from "../../../components/health";
 import { duration } from "../../../components/units";
 import { shown } from "../../../inventory/one-line";
@@ -7,7 +7,7 @@ import { releaseBackupFacts } from "../volume-list";
 
 const LONG_SECONDS = 60;
 
-/** The releases that their backup has stopped for long, if they have a volume that could be copied while they run. */
+/** The releases that their backup has paused or stopped for long, if they have a volume that could be copied while they run. */
 export function longStops(survey: Survey): Problem[] {
   const { site, stack } = survey;
   const facts = releaseBackupFacts(survey) ?? {};
@@ -20,15 +20,17 @@ export function longStops(survey: Survey): Problem[] {
       );
       return mounts?.length !== 0 && !mounts?.some(({ mountPath }) => databaseAt(mountPath));
     };
+    const modeOf = (key: string) =>
+      declaredMode(site, name, key) ?? volumeNamed(site, { name }, key)?.coverage;
     const keys = parseSizeNote(facts[`sizes:${releaseSeries}${name}`])
       .sort((a, b) => b.bytes - a.bytes)
       .map(({ part }) => (part.startsWith("/") ? part : part.slice(part.indexOf("/") + 1)))
-      .filter((key) => (declaredMode(site, name, key) ?? "stopped") === "stopped" && mayBeLive(key))
+      .filter((key) => !["live", "none"].includes(modeOf(key) ?? "") && mayBeLive(key))
       .map(shown);
     if (!(seconds > LONG_SECONDS) || keys.length === 0) return [];
     return {
       subject: `release ${name}`,
-      problem: `its last backup has stopped it for ${duration(seconds)}`,
+      problem: `its last backup has paused or stopped it for ${duration(seconds)}`,
       advice:
         `If ${keys.join(" or ")} holds no database, it can be copied while the release runs: add a line like ` +
         `\`${keys[0]}: live\` to \`backups.releases.${name}.volumes\`, and run \`npx croft up --stack ${stack}\` (docs/backups.md#large-volumes).`,

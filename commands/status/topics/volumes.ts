@@ -6,6 +6,12 @@ import {
   type Survey,
   type Topic,
 } from "../../../components/health";
+import {
+  allowedLosses,
+  keepingAdvice,
+  parseUnkept,
+  unkeptProbe,
+} from "../../../components/kubernetes";
 import { foldersAdvice, pathAdvice, pathVolumes } from "../../../components/lifecycle/data";
 import {
   allowAdvice,
@@ -40,18 +46,7 @@ import { leftovers, oversized, spaceQuestions } from "./volume-space";
 
 const CLAIMS = statusScript("report_claims");
 const PATHS = statusScript("report_paths");
-const MISPLACED = statusScript("report_misplaced; report_unwritable");
-const UNKEPT = statusScript("report_unkept");
-
-/** The containers of releases from images that have no volume to write to, as "NAMESPACE CONTAINER". */
-const withoutVolumes = ({ releases }: Site) =>
-  releases
-    .filter((release) => !allows(release, "writes-outside-volumes"))
-    .flatMap(({ namespace, programs = [] }) =>
-      programs
-        .filter(({ volumes }) => volumes.every(({ readOnly }) => readOnly))
-        .map(({ name }) => `${namespace} ${name}`),
-    );
+const UNWRITABLE = statusScript("report_unwritable");
 
 /** The host that lists the claims: preferably one that has a record of their sizes. */
 function listingHost(site: Site): Host | undefined {
@@ -77,7 +72,6 @@ export const volumes: Topic = {
       ...site.releases.flatMap((release) => writablePaths(site, release)),
     ];
     const awaited = awaitedOn(site, host);
-    const containers = host.roles.includes("worker") ? withoutVolumes(site).join("\n") : "";
     return {
       ...(host === listingHost(site) && {
         claims: { text: CLAIMS, vars: { directory } },
@@ -91,9 +85,9 @@ export const volumes: Topic = {
       }),
       ...(all.length > 0 &&
         host.roles.includes("worker") && {
-          misplaced: { text: MISPLACED, vars: { folders: all.join("\n") } },
+          unwritable: { text: UNWRITABLE, vars: { folders: all.join("\n") } },
         }),
-      ...(containers !== "" && { unkept: { text: UNKEPT, vars: { containers } } }),
+      ...(host.roles.includes("worker") && { unkept: unkeptProbe() }),
       ...(awaited.length > 0 && { unmounted: unmountedProbe(awaited) }),
       ...spaceQuestions(site, host),
     };
@@ -117,14 +111,13 @@ export const volumes: Topic = {
         ),
         ...used.flatMap((volume) => deletedClaim(volume, survey)),
         ...missingData(survey),
-        ...misplacedData(survey),
+        ...unkeptData(survey),
         ...unwritableData(survey),
         ...oversized(used, survey),
       ],
       notes: [
         ...used.flatMap((volume) => uncovered(volume, site)),
         ...all.filter((volume) => !volume.used).map((volume) => unused(volume, survey)),
-        ...unkeptData(survey),
         ...leftovers(survey),
       ],
     };
@@ -158,38 +151,21 @@ function missingData(survey: Survey): Problem[] {
   });
 }
 
-function misplacedData(survey: Survey): Problem[] {
-  const found = askedFor(survey, "misplaced").flatMap(({ facts }) => rows(facts["misplaced"]));
-  return found.flatMap((row) => {
-    const [namespace = "", pod = "", container = "", empty, mebibytes, folder] = row.split("\t");
-    const release = releaseOfContainer(survey.site, namespace, pod, container);
-    if (release && allows(release, "writes-outside-volumes")) return [];
-    const remedy = `These data are lost when the pod is replaced. Rescue them as "A volume at the wrong path" in docs/data-safety.md says.`;
-    return {
-      subject: `pod ${namespace}/${pod}`,
-      problem: `${container} has written ${mebibytes} MiB to ${folder}, which is not a volume, while its volume ${empty} is empty`,
-      advice: release
-        ? `${remedy} ${allowAdvice(release.name, "writes-outside-volumes")}.`
-        : remedy,
-    };
-  });
-}
-
+/** A reboot would erase them, so `volumes.abandon` does not count. */
 function unkeptData(survey: Survey): Problem[] {
-  const found = askedFor(survey, "unkept").flatMap(({ facts }) => rows(facts["unkept"]));
-  return found.map((row) => {
-    const [namespace = "", container = "", mebibytes, folder] = row.split("\t");
-    const { name } = releaseOfContainer(survey.site, namespace, "", container)!;
-    return {
-      subject: `release ${name}`,
-      problem: `${container} has written ${mebibytes} MiB to ${folder}, which no volume keeps`,
-      advice: `These data are lost when the pod is replaced. Add a volume, and the preview says how to keep them. ${allowAdvice(name, "writes-outside-volumes")}.`,
-    };
-  });
+  const { site } = survey;
+  return askedFor(survey, "unkept")
+    .flatMap(({ answer }) => parseUnkept(answer?.stdout ?? "", allowedLosses(site)))
+    .map(({ namespace, pod, container, problem }) => {
+      const release = releaseOfContainer(site, namespace, pod, container);
+      const remedy = `These data are lost when the pod is replaced, as by a reboot. ${keepingAdvice}`;
+      const allowing = release ? ` ${allowAdvice(release.name, "writes-outside-volumes")}.` : "";
+      return { subject: `pod ${namespace}/${pod}`, problem, advice: remedy + allowing };
+    });
 }
 
 function unwritableData(survey: Survey): Problem[] {
-  return askedFor(survey, "misplaced").flatMap(({ host, facts }) =>
+  return askedFor(survey, "unwritable").flatMap(({ host, facts }) =>
     rows(facts["unwritable"]).map((row) => {
       const [namespace, pod, container, user, mountPath, folder] = JSON.parse(row) as string[];
       return {

@@ -22,6 +22,10 @@ export const isUsableState = (archive: string) =>
 /** Archive name prefix of the releases' backups: "release@wiki@TIME". */
 export const releaseSeries = "release@";
 
+/** When the backup of a release was made, in milliseconds since 1970. A second time in its name corrects that of a wrong clock. */
+export const timeInName = (archive: string) =>
+  Date.parse(archive.split("@").findLast((part) => part.endsWith("Z")) ?? "");
+
 /** Whether an archive is a backup of the host's own files. */
 export const isOfHost = (archive: string) => !archive.includes("@");
 
@@ -57,6 +61,9 @@ export const sizesScriptPath = "/usr/local/lib/croft/backup-sizes.sh";
 
 /** Discards a damaged cache of Borg; on every host. croft_lifecycle/copier.py has this path too. */
 export const healScriptPath = "/usr/local/lib/croft/backup-heal.sh";
+
+/** Makes sure that the next backup counts as the newest; on every host. croft_lifecycle/copier.py has this path too. */
+export const clockScriptPath = "/usr/local/lib/croft/backup-clock.sh";
 
 /** Runs `borg check` with its arguments on the host's repository; on every host. The docs name it for a repair. */
 export const checkScriptPath = "/usr/local/lib/croft/backup-check.sh";
@@ -94,6 +101,8 @@ export const backupConstants = {
   BACKUP_SECONDS: backupSeconds,
   BACKUP_UNIT: unit,
   CACHE_VERSION_NOTE: cacheVersionNote,
+  CLOCK_PROGRAM: clockScriptPath,
+  CLOCK_SECONDS: 60,
   CLUSTER_ONLY: "/run/croft-backup-cluster-only",
   DAMAGE_PATTERN:
     "Data integrity error|Object with key.*not found|check, errors found|complete, problems found|Inconsistency detected",

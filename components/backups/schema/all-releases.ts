@@ -1,7 +1,13 @@
 import type { Site } from "../../../inventory/site";
 import { allows } from "../../releases/schema/allowances";
+import { isSystemPath } from "../../volumes/backup-modes";
 import { claimsVolumes } from "../../volumes/plan";
 import type { ReleaseBackup } from "../schema";
+
+const writesPath = ({ programs = [] }: Site["releases"][number]) =>
+  programs
+    .flatMap(({ volumes }) => volumes)
+    .some((volume) => "path" in volume && !volume.readOnly && !isSystemPath(volume.path));
 
 /** The site with `backups.allReleases` written out in `backups.releases`. Only the cluster knows whether a chart has volumes. */
 export function withAllReleases(site: Site): Site {
@@ -13,7 +19,9 @@ export function withAllReleases(site: Site): Site {
       (release) =>
         !allows(release, "no-backup") && !listed.some(({ name }) => name === release.name),
     )
-    .filter((release) => release.chart !== undefined || claimsVolumes(release))
+    .filter(
+      (release) => release.chart !== undefined || claimsVolumes(release) || writesPath(release),
+    )
     .map(({ name, chart }): ReleaseBackup => ({
       name,
       before: {},

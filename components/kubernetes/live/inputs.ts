@@ -1,5 +1,6 @@
 import type { HostAccess } from "../../../provider/access";
 import type { OnChange } from "../../../provider/kind";
+import type { AcceptedLoss } from "./pods/unkept";
 
 /** The inputs of every node of a cluster, control plane or worker. */
 export interface NodeInputs {
@@ -18,6 +19,8 @@ export interface NodeInputs {
   readonly peers: readonly HostAccess[];
   /** "v1.36.2": version of the running kubelet; a read adds a control plane's API server if that has another one. */
   readonly version: string;
+  /** For the drain of an upgrade. */
+  readonly acceptedLosses: readonly AcceptedLoss[];
   /** Text of kubelet.service; a read appends the drop-ins that somebody has added. */
   readonly unit: string;
   /** Memory that the kubelet reserves for the system, for the warning of a full node. */
@@ -60,6 +63,7 @@ export const nodeOnChange = {
   authority: "silent",
   peers: "silent",
   version: "update",
+  acceptedLosses: "silent",
   unit: "update",
   reservedMiB: "silent",
   kubeletConfig: "update",

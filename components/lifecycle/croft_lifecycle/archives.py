@@ -1,6 +1,7 @@
 """The Borg archives of one release.
 
 release@wiki@TIME                  a backup, whose comment names its other parts
+release@wiki@TIME@TIME             one that was dated in the future, with its corrected time
 release@wiki@TIME@upgrade          the newest of these is what a rollback restores, and is not pruned
 release@wiki@TIME@kept             the last one with a volume that the release has lost, which is never pruned
 release@wiki_VOLUME@TIME@ID        a part of the backup of that time in the repository with that ID
@@ -72,7 +73,9 @@ class Archives:
 
     def mark(self, kind: str, time: str, comment: str) -> None:
         """The main archive's comment is older than this, and slow to list. For components/backups/live/archive-comment.ts."""
-        self.main.copier.create(self.part_name(f"_{kind}", time), "/", [], [], "", comment, in_stop=False, writable=[])
+        self.main.copier.create(
+            self.part_name(f"_{kind}", time), "/", [], [], "", comment, is_quiesced=False, writable=[]
+        )
 
     def measure_whole(self, backup: str) -> dict[str, int]:
         """The bytes of each volume of a backup. A part that cannot be read any more counts as empty."""

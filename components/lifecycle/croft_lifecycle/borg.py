@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from .errors import DiskFull, Failure, RepositoryDamaged, RepositoryLocked
+from .errors import DiskFull, Failure, RepositoryDamaged, RepositoryLocked, RepositoryUnreachable
 from .process import Runner
 
 WARNING = 1
@@ -93,4 +93,6 @@ class Borg:
         text = f"`borg {action}` has failed: {' '.join(cause or message) or f'exit code {code}'}"
         if DAMAGE.search(output):
             return RepositoryDamaged(f"{text}. {self.repository} is damaged; see docs/backups.md#a-damaged-repository")
+        if re.search(r"^Connection closed by remote host", output, re.MULTILINE):
+            return RepositoryUnreachable(text)
         return Failure(text)

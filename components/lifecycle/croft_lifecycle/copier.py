@@ -6,6 +6,7 @@ import json
 import re
 from collections.abc import Callable, Sequence
 from dataclasses import replace
+from datetime import datetime
 from typing import Any, TypedDict
 
 from .borg import Borg
@@ -18,6 +19,7 @@ RESTORE_FOLDER = ".croft-restore"
 
 # See components/backups/live/places.ts.
 HEAL_SCRIPT = "/usr/local/lib/croft/backup-heal.sh"
+CLOCK_SCRIPT = "/usr/local/lib/croft/backup-clock.sh"
 
 # Borg's warnings about a file that is written, replaced or deleted while it is read.
 CONCURRENT_CHANGE = re.compile(r"file changed while we backed it up|\(race condition\)|\[Errno (2|20)\]")
@@ -27,7 +29,7 @@ STALE = re.compile(r"(.*?): (?:\w+: )?\[Errno 116\]", re.DOTALL)
 
 
 class Created(TypedDict):
-    # Both are 0 during the stop, since Borg reads all archives of the repository for its statistics.
+    # Both are 0 during a pause or stop, since Borg reads all archives of the repository for its statistics.
     files: int
     bytes: int
     # The first warning about a file that could not be read.
@@ -45,9 +47,15 @@ class Copier:
     def heal(self) -> bool:
         return self.runner.run("checking Borg's cache", ["sh", HEAL_SCRIPT, self.borg.repository]).code == 0
 
+    def listing(self) -> Any:
+        return json.loads("".join(self.borg.run("list", "--json", "--consider-checkpoints", self.borg.repository)))
+
     def contents(self) -> tuple[str, list[str]]:
-        """The repository's ID, and the names of its archives, oldest first."""
-        listed = json.loads("".join(self.borg.run("list", "--json", "--consider-checkpoints", self.borg.repository)))
+        """The repository's ID, and the names of its archives, oldest first. The next one will be the newest."""
+        listed = self.listing()
+        if any(archive["start"] > datetime.now().isoformat() for archive in listed["archives"]):
+            self.runner.output("checking the clock", "sh", CLOCK_SCRIPT, self.borg.repository)
+            listed = self.listing()
         return listed["repository"]["id"], [one["name"] for one in listed["archives"]]
 
     def delete(self, archives: list[str]) -> None:
@@ -64,9 +72,6 @@ class Copier:
 
     def read_text(self, path: str) -> str:
         return self.runner.output(f"reading {path}", "cat", path)
-
-    def is_empty(self, folder: str) -> bool:
-        return not self.runner.run(f"reading {folder}", ["find", folder, "!", "-type", "d", "-print", "-quit"]).lines
 
     def has_vanished(self, folder: str, path: str, volumes: list[str]) -> bool:
         """Whether a path is gone, while the volumes can be read."""
@@ -92,8 +97,9 @@ class Copier:
         changing: list[str],
         cache: str,
         comment: str,
-        in_stop: bool,
+        is_quiesced: bool,
         writable: list[str],
+        excluded: Sequence[str] = (),
     ) -> Created:
         """`changing` are those of the paths that may be written to meanwhile."""
         created = Created(files=0, bytes=0, unreadable="")
@@ -109,7 +115,7 @@ class Copier:
                 return True
             if warning.startswith(tuple(changing)):
                 created["unreadable"] = created["unreadable"] or " ".join(warning.split())
-            return not in_stop
+            return not is_quiesced
 
         def on_event(event: dict[str, Any]) -> None:
             if "nfiles" in event:
@@ -120,20 +126,21 @@ class Copier:
             *["--comment", re.sub("([{}])", r"\1\1", comment), "--compression", "auto,zstd", "--progress"],
             # This saves a tenth of a walk. The users are those of containers, which cannot make a file immutable.
             *["--numeric-ids", "--noflags"],
-            *["--checkpoint-interval", str(0 if in_stop else self.checkpoint_seconds)],
-            *([] if in_stop else ["--json"]),
+            *["--checkpoint-interval", str(0 if is_quiesced else self.checkpoint_seconds)],
+            *([] if is_quiesced else ["--json"]),
             *([] if paths else ["--paths-from-stdin"]),
             *[f"--exclude=pf:{path}/{RESTORE_FOLDER}" for path in paths],
+            *[f"--exclude=pp:{path}" for path in excluded],
         ]
-        borg = replace(self.borg, lock_wait=1, heal=lambda: False) if in_stop else self.borg
+        borg = replace(self.borg, lock_wait=1, heal=lambda: False) if is_quiesced else self.borg
         borg = replace(borg, confinement=command_prefix([f"{folder}/{path}/" for path in paths], writable))
         arguments = [*options, borg.location(archive), *paths]
         lines = borg.run("create", *arguments, folder=folder, cache=cache, accepts=accepts, on_event=on_event)
         if lost := next((text for path, text in stale.items() if not self.has_vanished(folder, path, paths)), ""):
-            if in_stop:
+            if is_quiesced:
                 raise Failure(f"a file could not be read: {lost}")
             created["unreadable"] = created["unreadable"] or lost
-        if not in_stop:
+        if not is_quiesced:
             stats = json.loads("".join(lines))["archive"]["stats"]
             created["files"], created["bytes"] = stats["nfiles"], stats["original_size"]
         return created

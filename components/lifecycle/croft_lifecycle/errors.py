@@ -20,6 +20,14 @@ class RepositoryLocked(Failure):
     """Another process has Borg's lock."""
 
 
+class RepositoryUnreachable(Failure):
+    """The connection to the backup server has failed."""
+
+
+class PauseFailed(Failure):
+    """Not every writer has stayed paused throughout a copy, which therefore does not count."""
+
+
 class RepositoryDamaged(Failure):
     """Borg has met data in the repository that it cannot read."""
 

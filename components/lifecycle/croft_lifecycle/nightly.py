@@ -59,4 +59,4 @@ def resume(settings: Settings, kubectl: Kubectl) -> None:
     recover(settings, kubectl)
     continue_first_backups(settings, kubectl)
     with host_lock(settings.files["lock"], lambda: None):
-        clean_up(Runner(settings.stall_seconds, lambda: None), NodeReaders(kubectl))
+        clean_up(Runner(settings.stall_seconds, lambda: None), NodeReaders(kubectl, settings.node))

@@ -31,10 +31,10 @@ def run_in_container(kubectl: Kubectl, namespace: str, pod: str, container: str,
 
 
 class NodeReaders:
-    """A privileged pod on each node that is asked for. Its commands see the node's own files, and end with it."""
+    """A privileged pod on each other node that is asked for. Its commands see the node's own files, and end with it."""
 
-    def __init__(self, kubectl: Kubectl) -> None:
-        self.kubectl = kubectl
+    def __init__(self, kubectl: Kubectl, own_node: str) -> None:
+        self.kubectl, self.own_node = kubectl, own_node
         self.running: set[str] = set()
 
     def pod_on(self, node: str) -> str:
@@ -71,11 +71,19 @@ class NodeReaders:
         return name
 
     def script(self, node: str, text: str, argument: str, timeout: float) -> str:
-        command = [*HOST_SHELL, text, "croft", argument]
-        return self.kubectl.run(NAMESPACE, "exec", self.pod_on(node), "--", *command, timeout=timeout)
+        command = self.command(node, text, argument)
+        try:
+            done = subprocess.run(command, input="", capture_output=True, errors="replace", timeout=timeout)
+        except subprocess.TimeoutExpired:
+            raise Failure(f"{node} has not answered within {timeout} s") from None
+        if done.returncode != 0:
+            raise Failure(f"on {node}, {done.stderr.strip()}")
+        return done.stdout
 
     def command(self, node: str, text: str, argument: str) -> list[str]:
         """For a script that reads its stdin."""
+        if node == self.own_node:
+            return ["/bin/sh", "-c", text, "croft", argument]
         return self.kubectl.command(
             NAMESPACE, "exec", "-i", self.pod_on(node), "--", *HOST_SHELL, text, "croft", argument
         )

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
+from .confine import is_within
 from .kubectl import CachedKubectl, Kubectl, Object
 from .lease import annotation
 
@@ -58,6 +59,18 @@ def mounted_claims(spec: Object, replaced: Collection[str] = ()) -> set[str]:
     return {one["persistentVolumeClaim"]["claimName"] for one in volumes if "persistentVolumeClaim" in one}
 
 
+def mounts_path(spec: Object, paths: Collection[str]) -> bool:
+    """Whether a pod mounts one of these folders of its host, or something in it."""
+    mounted = [volume["hostPath"]["path"] for volume in spec.get("volumes", []) if "hostPath" in volume]
+    return any(is_within(folder, path) for folder in mounted for path in paths)
+
+
+def with_writable_volumes(spec: Object) -> Object:
+    mounts = [mount for container in containers(spec) for mount in container.get("volumeMounts", [])]
+    written = {mount["name"] for mount in mounts if not mount.get("readOnly")}
+    return {**spec, "volumes": [volume for volume in spec.get("volumes", []) if volume["name"] in written]}
+
+
 def selects(workload: Object, item: Object) -> bool:
     selector, labels = workload["spec"]["selector"], labels_of(item)
 
@@ -103,18 +116,18 @@ class Release:
         listed = self.kubectl.items(self.namespace, "deployments,statefulsets,cronjobs")
         return [one for one in listed if release_of(one) == self.name]
 
-    def live_pods(self) -> list[Object]:
+    def live_pods(self, *options: str) -> list[Object]:
         """The pods of the whole namespace that can write."""
         return [
             pod
-            for pod in self.kubectl.items(self.namespace, "pods")
+            for pod in self.kubectl.items(self.namespace, "pods", *options)
             if pod["status"].get("phase") not in ("Failed", "Succeeded")
             and pod["spec"].get("nodeName") not in self.offline_nodes
         ]
 
     def pods(self, workloads: list[Object] | None = None) -> list[Object]:
         """Those of its Deployments and StatefulSets."""
-        owners = [one for one in workloads or self.workloads() if not is_cron_job(one)]
+        owners = [one for one in (self.workloads() if workloads is None else workloads) if not is_cron_job(one)]
         return [pod for pod in self.live_pods() if any(selects(owner, pod) for owner in owners)]
 
     def unready(self) -> list[str]:
@@ -182,12 +195,37 @@ class Release:
             {claim for one in self.workloads() for claim in mounted_claims(pod_spec(one), templates(one))} - intact
         )
 
+    def mounts_claim(self, spec: Object, volumes: Collection[str]) -> bool:
+        return not (mounted_claims(spec) | self.local_names(spec)).isdisjoint(volumes)
+
     def user_of(self, volumes: Collection[str]) -> str | None:
-        """Any pod that mounts one of these volumes."""
-        for pod in self.live_pods():
-            if not (mounted_claims(pod["spec"]) | self.local_names(pod["spec"])).isdisjoint(volumes):
-                return name_of(pod)
-        return None
+        """Any pod that mounts one of these volumes. Others may keep using a `path`."""
+        return next((name_of(pod) for pod in self.live_pods() if self.mounts_claim(pod["spec"], volumes)), None)
+
+    def workloads_on(self, volumes: Collection[str]) -> list[Object]:
+        """Those that mount one of these volumes. Only the pods of a StatefulSet name its claims."""
+
+        def mounts(spec: Object) -> bool:
+            return self.mounts_claim(spec, volumes) or mounts_path(spec, volumes)
+
+        return [
+            workload
+            for workload in self.workloads()
+            if not is_cron_job(workload)
+            and any(map(mounts, [pod_spec(workload), *(pod["spec"] for pod in self.pods([workload]))]))
+        ]
+
+    def writing_pods(self, volumes: Mapping[str, str | None]) -> list[Object]:
+        """Of any release, those that can write to these volumes. Each has its node, or None on shared storage."""
+
+        def writes(pod: Object) -> bool:
+            spec = with_writable_volumes(pod["spec"])
+            paths = [name for name, node in volumes.items() if node in (None, spec["nodeName"])]
+            is_neighbour = pod["metadata"]["namespace"] == self.namespace
+            return mounts_path(spec, paths) or (is_neighbour and self.mounts_claim(spec, volumes))
+
+        options = ["--all-namespaces"] if any(name.startswith("/") for name in volumes) else []
+        return [pod for pod in self.live_pods(*options) if "nodeName" in pod["spec"] and writes(pod)]
 
     def images(self) -> dict[str, str]:
         """By container. Croft's own containers have "--" in their names, and are left out."""

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from .copier import Copier
-from .errors import Failure, RepositoryLocked, describe
+from .errors import Failure, RepositoryLocked, RepositoryUnreachable, describe
 from .kubectl import wait_until
 from .locks import host_lock
 from .pods import NodeReaders
@@ -26,7 +26,7 @@ from .progress import report
 from .settings import Settings, read_note
 from .watchdog import Stalled, kill_tree, process_tree
 
-ERRORS = {one.__name__: one for one in (Failure, RepositoryLocked, Stalled)}
+ERRORS = {one.__name__: one for one in (Failure, RepositoryLocked, RepositoryUnreachable, Stalled)}
 HOST_BACKUP_SECONDS = 6 * 3600
 
 # The first line has this package, so that both ends are of one version.

@@ -6,26 +6,19 @@ import json
 import subprocess
 import threading
 from collections.abc import Callable, Iterable, Iterator
-from typing import NamedTuple
 
-from .errors import Failure
 from .kubectl import Object, wait_until
+from .pods import NodeReaders
 from .release import Release, containers, name_of, statuses
-from .sources import Sources
+from .settings import Settings
 
 KILLED = 137
 
 
-class Writer(NamedTuple):
-    pod: str
-    container: str
-    node: str
-
-
-def writers_of(release: Release) -> list[Writer]:
-    """The running containers that can write to a claim, or to a folder of their host."""
+def writers_of(pods: list[Object]) -> list[tuple[str, str]]:
+    """The running containers that can write to a claim, or to a folder of their host, each after its pod."""
     found = []
-    for pod in release.pods():
+    for pod in pods:
         spec = pod["spec"]
         lasting = {
             one["name"] for one in spec.get("volumes", []) if "persistentVolumeClaim" in one or "hostPath" in one
@@ -34,32 +27,27 @@ def writers_of(release: Release) -> list[Writer]:
         for one in containers(spec):
             writable = {mount["name"] for mount in one.get("volumeMounts", []) if not mount.get("readOnly")}
             if one["name"] in running and writable & lasting:
-                found.append(Writer(name_of(pod), one["name"], spec["nodeName"]))
+                found.append((name_of(pod), one["name"]))
     return found
 
 
-def misplaced_data(release: Release, sources: Sources) -> str | None:
-    """Why a stop could erase data, if it could."""
-    settings = sources.settings.releases[release.name]
-    if "writes-outside-volumes" in settings.allow or not (settings.paths or sources.has_empty_volume()):
-        return None
-    writers = writers_of(release)
-    # A container's mount names the disk that a link leads to.
-    local = [
-        sources.repositories.of(node).copier.resolve(f"{sources.local}/{name}/data")
-        for name, node in sources.volumes.items()
-        if node
-    ]
-    folders = "\n".join([sources.shared, sources.local, *local, *settings.paths])
-    for node in sorted({one.node for one in writers}):
-        try:
-            found = sources.readers.script(node, sources.settings.scripts["find_misplaced"], folders, 180)
-        except Failure as failure:
-            return f"a volume may be empty, and {node} could not be checked: {failure}"
-        for line in found.splitlines():
-            namespace, pod, container, empty, mebibytes, folder = line.split("\t", 5)
-            if namespace == release.namespace and any(one.pod == pod for one in writers):
-                return f"{container} has written {mebibytes} MiB to {folder}, which is not a volume, while its volume {empty} is empty"
+def is_down(node: Object) -> bool:
+    return any(state["type"] == "Ready" and state["status"] != "True" for state in node["status"].get("conditions", []))
+
+
+def unkept_data(release: Release, settings: Settings, readers: NodeReaders) -> str | None:
+    """What a pod has outside its volumes, if anything. components/kubernetes/live/pods/unkept.py has the rule."""
+    pods = [pod for pod in release.pods() if "nodeName" in pod["spec"]]
+    nodes = {pod["spec"]["nodeName"] for pod in pods}
+    if nodes - {readers.own_node}:
+        nodes -= {name_of(node) for node in release.kubectl.items(release.namespace, "nodes") if is_down(node)}
+    request = json.dumps({"namespaces": [release.namespace]})
+    for node in sorted(nodes):
+        for finding in map(
+            json.loads, readers.script(node, settings.scripts["find_unkept"], request, 180).splitlines()
+        ):
+            if finding["pod"] in map(name_of, pods):
+                return str(finding["problem"])
     return None
 
 
@@ -73,9 +61,9 @@ def objects_in(lines: Iterable[str]) -> Iterator[Object]:
             text = ""
 
 
-def killed_during(release: Release, stop: Callable[[], None]) -> list[str]:
+def killed_during(release: Release, pods: list[Object], stop: Callable[[], None]) -> list[str]:
     """The writing containers that got SIGKILL. Only a watch sees exit codes, since pods are deleted as soon as they have ended."""
-    writers = [(one.pod, one.container) for one in writers_of(release)]
+    writers = writers_of(pods)
     codes: dict[tuple[str, str], int | None] = {}
 
     def follow(lines: Iterable[str]) -> None:

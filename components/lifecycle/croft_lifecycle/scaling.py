@@ -85,19 +85,19 @@ def suspend_jobs(release: Release, lease: Lease, reason: str) -> None:
         raise Failure(f"the run {run} of a job has not ended within an hour; {advice}")
 
 
-def begin_scale_down(release: Release, lease: Lease, reason: str) -> list[Object]:
-    """Returns its workloads, whose pods may still run."""
+def begin_scale_down(release: Release, lease: Lease, reason: str, only: Collection[str] | None = None) -> list[Object]:
+    """Returns the workloads, whose pods may still run. `only` has references, like "Deployment/db"."""
     lease.renew()
-    workloads = release.workloads()
+    workloads = [workload for workload in release.workloads() if only is None or reference(workload) in only]
     for one in workloads:
         if not is_cron_job(one) and wanted_replicas(one):
             update(release, one, f"{wanted_replicas(one)} {reason}", replicas=0)
     return workloads
 
 
-def scale_down(release: Release, lease: Lease, reason: str) -> None:
+def scale_down(release: Release, lease: Lease, reason: str, only: Collection[str] | None = None) -> None:
     """Returns when its pods have ended. The jobs must be suspended first, since they may need these pods."""
-    workloads = begin_scale_down(release, lease, reason)
+    workloads = begin_scale_down(release, lease, reason, only)
     seconds = 120 + max(
         (pod["spec"].get("terminationGracePeriodSeconds", 30) for pod in release.pods(workloads)), default=0
     )

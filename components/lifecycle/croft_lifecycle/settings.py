@@ -12,19 +12,28 @@ NOT_SET_UP = "its backups are not set up yet; run `npx croft up` first"
 
 
 @dataclass(frozen=True)
+class PathSettings:
+    # None on shared storage.
+    node: str | None
+    mode: str
+    # The folders in it that have a backup of their own, or are the backups.
+    excluded: list[str]
+
+
+@dataclass(frozen=True)
 class ReleaseSettings:
     namespace: str
     before: dict[str, str]
     allow: list[str]
-    paths: list[str]
+    paths: dict[str, PathSettings]
     may_be_stateless: bool = False
     modes: dict[str, str] = field(default_factory=dict)
-    path_nodes: dict[str, str | None] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
 class Settings:
     repository: str
+    server: str
     node: str
     directory: str
     keep: dict[str, int]
@@ -44,7 +53,9 @@ class Settings:
         if not Path(path).exists():
             raise Failure(NOT_SET_UP)
         fields = json.loads(Path(path).read_text())
-        fields["releases"] = {name: ReleaseSettings(**its) for name, its in fields["releases"].items()}
+        for name, release in fields["releases"].items():
+            paths = {path: PathSettings(**values) for path, values in release["paths"].items()}
+            fields["releases"][name] = ReleaseSettings(**{**release, "paths": paths})
         fields["files"] = {name: Path(its) for name, its in fields["files"].items()}
         return Settings(**fields)
 

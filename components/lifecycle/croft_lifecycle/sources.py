@@ -1,6 +1,6 @@
 """What a backup reads, divided into one part for each archive.
 
-The main part has the `stopped` volumes of the main repository, as VOLUME/data. With local volumes, it is read from a staging
+The main part has the `paused` and `stopped` volumes of the main repository, as VOLUME/data. With local volumes, it is read from a staging
 folder of links. Every other volume is a part of its own, and so is one whose `data` is a symbolic link.
 """
 
@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import hashlib
 import sys
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from .errors import Failure
@@ -49,9 +49,12 @@ class Part:
     paths: list[str]
     # Those of the paths that must not change during the copy.
     still: list[str]
-    needs_stop: bool
+    # Whether its writers are paused or stopped for the last pass.
+    needs_quiescing: bool
     # Where applications could redirect the way to the paths. Below them, Borg itself follows no link.
     writable: list[str] = field(default_factory=list)
+    # Folders below the paths that are left out.
+    excluded: list[str] = field(default_factory=list)
 
 
 class Sources:
@@ -64,7 +67,8 @@ class Sources:
         self.local = f"{LOCAL_DIRECTORY}/{release.namespace}"
         # They are copied while another release may write to them.
         self.used_by_others = [name for name, claim in release.claims().items() if claim.running]
-        self.modes = {name: self.declared.modes.get(name, "stopped") for name in self.volumes}
+        self.modes = {name: self.declared.modes.get(name, "paused") for name in self.volumes}
+        self.modes.update({path: values.mode for path, values in self.declared.paths.items()})
         # The inventory's validation cannot check these for a chart.
         self.faults = [
             f"{name} is none of its volumes; write one of {', '.join(self.volumes)}"
@@ -74,26 +78,34 @@ class Sources:
         for name, path in release.claim_mounts() if "live" in self.modes.values() else []:
             is_database = any(f"{path}/".startswith(f"{one}/") for one in self.settings.database_folders)
             if is_database and self.modes.get(name) == "live":
-                self.modes[name] = "stopped"
+                self.modes[name] = "paused"
                 self.faults.append(f"{name} has the database at {path}, so it was not copied `live`; remove it")
 
     def exclusive(self, *modes: str) -> list[str]:
         return [name for name, mode in self.modes.items() if mode in modes and name not in self.used_by_others]
 
+    def nodes_of(self, volumes: list[str]) -> dict[str, str | None]:
+        paths = self.declared.paths
+        return {name: paths[name].node if name in paths else self.volumes[name] for name in volumes}
+
+    def shared_folders(self, volumes: list[str]) -> list[str]:
+        shared = [name for name, node in self.nodes_of(volumes).items() if node is None]
+        return sorted({name if name in self.declared.paths else self.shared for name in shared})
+
     def folder_of(self, volume: str) -> str:
         return self.local if self.volumes[volume] else self.shared
 
     def parts(self) -> list[Part]:
-        """The main one is last."""
+        """The main one is last. There is none if a release that need not have a volume has none."""
         # Its `path` may be half restored.
-        if self.declared.path_nodes and not self.release.workloads():
+        if self.declared.paths and not self.release.workloads():
             raise Failure("it is not installed in the cluster")
-        parts = [self.part_of_path(path, node) for path, node in self.declared.path_nodes.items()]
+        parts = [part for path in self.declared.paths if (part := self.part_of_path(path))]
         together = []
         for name, node in self.volumes.items():
             if self.modes[name] == "none":
                 continue
-            repository, needs_stop = self.repositories.of(node), self.modes[name] == "stopped"
+            repository, needs_quiescing = self.repositories.of(node), self.modes[name] != "live"
             folder, paths = f"{self.folder_of(name)}/{name}", [f"{name}/data"]
             is_link = repository.copier.test(folder, "-L", f"{folder}/data")
             if is_link:
@@ -102,12 +114,14 @@ class Sources:
                 unmounted = f"the claim {name} has no folder in {self.shared}: that is not mounted, or the claim is of another class"
                 raise Failure(f"{node} has no folder {folder}/data" if node else unmounted)
             if is_link:
-                parts.append(self.resolved_part(name, name, f"{folder}/data", repository, needs_stop, []))
-            elif needs_stop and repository is self.repositories.main:
+                parts.append(self.resolved_part(name, name, f"{folder}/data", repository, needs_quiescing, []))
+            elif needs_quiescing and repository is self.repositories.main:
                 together.append(name)
             else:
-                still = paths if needs_stop else []
-                parts.append(Part(name, [name], repository, self.folder_of(name), paths, still, needs_stop))
+                still = paths if needs_quiescing else []
+                parts.append(Part(name, [name], repository, self.folder_of(name), paths, still, needs_quiescing))
+        if not parts and not together and self.declared.may_be_stateless:
+            return []
         if not parts and not together:
             all_none = "all its volumes are `none`; remove it from `backups.releases`, and give it `allow: [no-backup]`"
             raise Failure(all_none if self.volumes else "it has no volume in the cluster")
@@ -121,20 +135,26 @@ class Sources:
                 f"{node or self.settings.node} has no folder {repository.copier.resolve(link)}; mount its disk"
             )
 
-    def part_of_path(self, path: str, node: str | None) -> Part:
-        repository, needs_stop = self.repositories.of(node), self.declared.modes[path] == "stopped"
-        if not repository.copier.test(path, "-d", path):
-            raise Failure(f"{node or self.settings.node} has no folder {path}")
+    def part_of_path(self, path: str) -> Part | None:
+        """None for a socket or device, and for a folder that no pod has created yet, unless the inventory names it."""
+        declared = self.declared.paths[path]
+        repository, node = self.repositories.of(declared.node), declared.node or self.settings.node
         key = f"path_{hashlib.sha256(path.encode()).hexdigest()[:8]}"
-        others = [other for other in self.settings.writable_paths.get(node or self.settings.node, []) if other != path]
-        return self.resolved_part(key, path, path, repository, needs_stop, others)
+        if not repository.copier.test(path, "-d", path, "-o", "-f", path):
+            is_known = any(name.startswith(f"release@{self.release.name}_{key}@") for name in repository.archives)
+            if is_known or path in self.declared.modes:
+                raise Failure(f"{node} has no folder {path}")
+            return None
+        others = [other for other in self.settings.writable_paths.get(node, []) if other != path]
+        part = self.resolved_part(key, path, path, repository, declared.mode != "live", others)
+        return replace(part, excluded=[part.paths[0] + folder[len(path) :] for folder in declared.excluded])
 
     def resolved_part(
-        self, key: str, volume: str, folder: str, repository: Repository, needs_stop: bool, writable: list[str]
+        self, key: str, volume: str, folder: str, repository: Repository, needs_quiescing: bool, writable: list[str]
     ) -> Part:
         """A container sees what a symbolic link leads to, where Borg would store the link."""
         paths = [repository.copier.resolve(folder, writable)[1:]]
-        return Part(key, [volume], repository, "/", paths, paths if needs_stop else [], needs_stop, writable)
+        return Part(key, [volume], repository, "/", paths, paths if needs_quiescing else [], needs_quiescing, writable)
 
     def main_part(self, volumes: list[str]) -> Part:
         main, folder = self.repositories.main, self.shared
@@ -164,9 +184,3 @@ class Sources:
                     Path(STAGING, file).touch(0o600)
                     Path(STAGING, file).write_text(copier.read_text(path))
                     return
-
-    def has_empty_volume(self) -> bool:
-        return any(
-            self.repositories.of(node).copier.is_empty(f"{self.folder_of(name)}/{name}/data/")
-            for name, node in self.volumes.items()
-        )

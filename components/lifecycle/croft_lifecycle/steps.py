@@ -8,8 +8,9 @@ from typing import Any
 
 from . import scaling
 from .alert import clear_alert, raise_alert
-from .backup import Backup, Upgrade
+from .backup import Backup
 from .kubectl import Object
+from .last_pass import Upgrade
 from .lease import Lease
 from .pods import run_in_container
 from .release import Release

@@ -1,5 +1,6 @@
 # Operations on the Borg repository $repository. A running backup locks it, so each of them waits for the lock.
 
+. ../../backups/live/clock.sh
 . ../../backups/live/server.sh
 . ../../backups/live/state.sh
 
@@ -110,6 +111,8 @@ keep_state() {
   printf '%s' "$keys" >ssh-keys
   [ -z "$proof" ] || printf '%s' "$proof" >authentication.json
   series=$(series_of_state)
+  # Each backup leaves a note, which is faster to ask than the repository.
+  if [ ! -e "$NOTE" ] || [ -n "$(find "$HOME" -maxdepth 1 -type f -newermt now)" ]; then settle_clock "$repository" >&2; fi
   # With small chunks, the files of the project that have not changed take no new space.
   set -- create --lock-wait "$LOCK_WAIT" --chunker-params 12,20,16,4095 "$repository::$series{now:%Y-%m-%dT%H:%M:%S}" ./*
   run_borg "$@" || { (heal_cache "$repository") && run_borg "$@"; } || exit

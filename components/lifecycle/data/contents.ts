@@ -70,7 +70,7 @@ export async function select(
   const by = owner === mainRepository ? backup.by : await readerOfPart(volume, context);
   const selected = path.slice(name.length);
   const type =
-    selected === ""
+    selected === "" && !isHostPath(volume)
       ? "d"
       : await read(by, "print_type", { archive, path: root + selected }, context);
   if (type === "")

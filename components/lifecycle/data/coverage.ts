@@ -1,12 +1,10 @@
 /** What to say about volumes that no backup covers. */
-import { shown } from "../../../inventory/one-line";
 import type { Site } from "../../../inventory/site";
 import type { Release } from "../../releases/schema";
 import { allowAdvice, allows } from "../../releases/schema/allowances";
-import { declaredMode, exclusionOf } from "../../volumes/backup-modes";
+import { backupOf, exclusionOf, isSystemPath } from "../../volumes/backup-modes";
 import {
   isClaim,
-  isData,
   isPath,
   isWritten,
   type PathVolume,
@@ -14,9 +12,12 @@ import {
   volumesOf,
 } from "../../volumes/model";
 
-/** The writable `path` volumes of all releases, each once, without those of the kernel and of running processes. */
+/** The writable `path` volumes of all releases, each once, without those of the system. */
 export function pathVolumes(site: Site): PathVolume[] {
-  const all = siteVolumes(site).filter(isPath).filter(isWritten).filter(isData);
+  const all = siteVolumes(site)
+    .filter(isPath)
+    .filter(isWritten)
+    .filter(({ name }) => !isSystemPath(name));
   return [...new Map(all.map((one) => [`${one.host.name}:${one.folder}`, one])).values()];
 }
 
@@ -30,9 +31,9 @@ export function foldersAdvice(site: Site, folder: string): string {
 
 /** How a `path` gets a backup, without a full stop. If a release has it on two nodes, its backup has only one of them. */
 export function pathAdvice(site: Site, { name }: Release, path: string): string {
-  return declaredMode(site, name, path)
+  return backupOf(site, name)
     ? foldersAdvice(site, path)
-    : `Add \`${shown(path)}: stopped\` to \`backups.releases.${name}.volumes\`, or \`live\` if it holds no database`;
+    : `Add \`${name}: {}\` to \`backups.releases\``;
 }
 
 /** A warning for each release with declared volumes that no backup covers. The claims of a chart are not declared. */

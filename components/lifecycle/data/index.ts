@@ -70,3 +70,4 @@ export {
   type Sender,
 } from "./rsync";
 export { controlPlane, type LeasedRelease, withLease } from "./with-lease";
+export { refuseUnkeptInRelease, refuseUnkeptOnHosts } from "./unkept";

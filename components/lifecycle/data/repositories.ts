@@ -4,7 +4,7 @@ import { accessOf } from "../../../provider/access";
 import { OfflineError, UnreachableError } from "../../../provider/ssh/errors";
 import { rows } from "../../../provider/text";
 import { type ArchivedVolume, findMark } from "../../backups/live/archive-comment";
-import { releaseSeries } from "../../backups/live/places";
+import { releaseSeries, timeInName } from "../../backups/live/places";
 import { backupServers, hasPassphrase, type HostBackupPlan, planBackups } from "../../backups/plan";
 import { planReleaseBackups } from "../../backups/plan-releases";
 import type { Release } from "../../releases/schema";
@@ -130,19 +130,41 @@ export async function releaseArchives(
         return allArchivesOf(by, context, by === unlikely);
       }).catch(({ message }: Error) => (unreadable.set(name, message.trim()), [])),
     );
-  // Their names end with the time in UTC.
-  const all = (await Promise.all(lists)).flat().sort((a, b) => (a.name < b.name ? -1 : 1));
+  const byRepository = await Promise.all(lists);
+  const all = byRepository.flat().sort((a, b) => (a.name < b.name ? -1 : 1));
   const of = (release: string) =>
-    all
-      .filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`))
-      .map((one): StoredBackup => ({
-        ...one,
-        incompleteMark: findMark("incomplete", one.name, all),
-        hasShrunk: findMark("shrunk", one.name, all) !== undefined,
-      }));
+    oldestFirst(
+      byRepository.map((archives) =>
+        archives.filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`)),
+      ),
+    ).map((one): StoredBackup => ({
+      ...one,
+      incompleteMark: findMark("incomplete", one.name, all),
+      hasShrunk: findMark("shrunk", one.name, all) !== undefined,
+    }));
   // Marks and parts have an underscore in the place of the name.
   const releases = all.flatMap(({ name }) => /^release@([a-z0-9-]+)@/.exec(name)?.[1] ?? []);
   return { of, releases: [...new Set(releases)], unreadable };
+}
+
+/**
+ * By the times in their names, which are in UTC. Nobody corrects the repository of a former host, so a backup from the future
+ * follows the last one of its own repository that is not.
+ */
+export function oldestFirst<Backup extends { readonly name: string }>(
+  byRepository: readonly (readonly Backup[])[],
+  now = Date.now(),
+): Backup[] {
+  const ranked = byRepository.flatMap((backups) => {
+    const times = backups.map(({ name }) => timeInName(name) || 0);
+    const last = Math.max(0, ...times.filter((time) => time <= now));
+    return backups.map((backup, index) => ({
+      backup,
+      time: times[index]!,
+      rank: Math.min(times[index]!, last),
+    }));
+  });
+  return ranked.sort((a, b) => a.rank - b.rank || a.time - b.time).map(({ backup }) => backup);
 }
 
 /** The backups of each release, oldest first. @param name for the error @throws UsageError if some may be missing */

@@ -98,6 +98,23 @@ export async function newerFiles(
   return sum;
 }
 
+/** A `path` that is a single file is restored like a file in the folder above it. */
+function withFolder(restored: Restored): Restored {
+  const { name, directory, root, selected, isFile } = restored;
+  if (!isFile || selected !== "") return restored;
+  return {
+    ...restored,
+    name: posix.dirname(name),
+    // The backup has followed a link, and has the file under its real name.
+    directory:
+      posix.basename(root) === posix.basename(name)
+        ? posix.dirname(directory)
+        : posix.dirname(`/${root}`),
+    root: posix.dirname(root),
+    selected: `/${posix.basename(root)}`,
+  };
+}
+
 /** Creates the folder that gets the unpacked backup. */
 async function prepare(given: Restored, context: DataContext): Promise<Restored> {
   if (!isHostPath(given)) {
@@ -117,7 +134,7 @@ export async function unpack(all: readonly Restored[], context: DataContext): Pr
   const readers = new Set(all.map(({ by }) => by.host.name));
   if (readers.size > 0) context.say(`Unpacking the backup on ${[...readers].join(" and ")}.`);
   const prepared = [];
-  for (const one of all) prepared.push(await prepare(one, context));
+  for (const one of all) prepared.push(await prepare(withFolder(one), context));
   const unpacked = [];
   for (const one of prepared) unpacked.push(await unpackOne(one, context));
   return unpacked;

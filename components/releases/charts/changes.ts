@@ -5,7 +5,8 @@ import { differingFields } from "../../kubernetes/live/addons/object-differences
 import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
 import type { Released } from "../kinds/release-objects/manifest";
 import type { GeneratedKeys } from "./rendering";
-import { claimsOf, containersOf, isCrd, nameOf, secretDataOf } from "./objects";
+import { isLasting } from "./containers";
+import { at, claimsOf, containersOf, isCrd, nameOf, secretDataOf } from "./objects";
 import { majorOf } from "../upgrade/postgres/layout";
 import { unconvertedWarning } from "../upgrade/postgres/plan";
 
@@ -60,21 +61,17 @@ export function describeObjectChanges(changes: readonly ObjectChange[]): string[
 export function dataWarnings(
   changes: readonly ObjectChange[],
   olds: readonly Released[],
-  news: readonly Released[],
   generated: GeneratedKeys,
 ): string[] {
   const deleted = changes.flatMap(({ old, next }) =>
     next === undefined && !isKept(old!) ? old! : [],
   );
+  const hasClaims = Object.values(claimsOf(olds)).flat().length > 0;
   const claims = deleted
     .filter(({ kind }) => kind === "PersistentVolumeClaim")
     .map(({ metadata }) => metadata.name);
-  const [before, after] = [olds, news].map((all) => Object.values(claimsOf(all)).flat()) as [
-    string[],
-    string[],
-  ];
   const replaced = changes.flatMap(({ old, next }) => {
-    if (before.length === 0 || old?.kind !== "Secret" || next === undefined) return [];
+    if (!hasClaims || old?.kind !== "Secret" || next === undefined) return [];
     const [was, is] = [secretDataOf(old), secretDataOf(next)];
     return (generated[old.metadata.name] ?? [])
       .filter((key) => key in was && was[key] !== is[key])
@@ -85,12 +82,6 @@ export function dataWarnings(
       (name) =>
         `the claim ${name} will be deleted. With Croft's StorageClass, its data stay until \`volumes.erase\` names it, and a claim of the same name gets them back.`,
     ),
-    ...before
-      .filter((name) => !after.includes(name) && !claims.includes(name))
-      .map(
-        (name) =>
-          `the claim ${name} will no longer be used, so the application runs without its data.`,
-      ),
     ...deleted
       .filter(isCrd)
       .map(
@@ -102,6 +93,19 @@ export function dataWarnings(
         `the chart will generate a new ${what}, which its data may not accept. To keep the present one, set it in \`values\` from a \`given\` secret.`,
     ),
   ];
+}
+
+/** The names of the workloads that lose pods. */
+export function replacedWorkloads(changes: readonly ObjectChange[]): string[] {
+  const templateOf = (workload: Released) => at(workload, "spec.template") ?? workload["spec"];
+  const losesPods = (old: Released, next: Released | undefined) =>
+    next === undefined
+      ? !isKept(old)
+      : !isDeepStrictEqual(templateOf(old), templateOf(next)) ||
+        Number(at(next, "spec.replicas")) < Number(at(old, "spec.replicas") ?? Infinity);
+  return changes.flatMap(({ old, next }) =>
+    old && isLasting(old) && losesPods(old, next) ? old.metadata.name : [],
+  );
 }
 
 export function changesImages(changes: readonly ObjectChange[]): boolean {

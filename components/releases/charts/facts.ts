@@ -5,6 +5,7 @@ import { annotationsOf, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { ClaimRequest } from "../../volumes/schema";
 import type { Released } from "../kinds/release-objects/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
+import { chartContainersOf } from "./containers";
 import {
   at,
   claimsOf,
@@ -36,6 +37,7 @@ export function factsOf(
     );
   return {
     images: objects.flatMap(imagesOf),
+    containers: objects.flatMap(chartContainersOf),
     rules: ofKind(objects, "Ingress").flatMap((one) => rulesOf(one, services)),
     ingressClasses: ofKind(objects, "IngressClass").map(({ metadata }) => metadata.name),
     services,

@@ -51,12 +51,35 @@ export interface ChartService {
   }[];
 }
 
+/** A claim or a host path in a container. */
+export interface ChartMount {
+  readonly mountPath: string;
+  readonly readOnly: boolean;
+  /** The name of a claim, and the folder in it. @default absent: it is a `path` */
+  readonly claim?: string;
+  readonly subPath?: string;
+  readonly path?: string;
+}
+
+/** A container of a workload or a CronJob. */
+export interface ChartContainer {
+  readonly name: string;
+  readonly workload: string;
+  readonly image: string;
+  /** The node that its pod selects. @default absent: none */
+  readonly host?: string;
+  /** @default absent: the chart does not spell out that variable */
+  readonly pgdata?: string;
+  readonly mounts: readonly ChartMount[];
+}
+
 /** The keys that a chart fills with random values, by Secret. */
 export type GeneratedKeys = Readonly<Record<string, readonly string[]>>;
 
 /** What the plans need to know about a rendered chart. None of it is secret. */
 export interface ChartFacts {
   readonly images: readonly ChartImage[];
+  readonly containers: readonly ChartContainer[];
   readonly rules: readonly IngressRule[];
   /** The IngressClasses that it defines. */
   readonly ingressClasses: readonly string[];

@@ -4,6 +4,9 @@ import { defaults } from "../../../inventory/defaults";
 import type { Site } from "../../../inventory/site";
 import { command, didYouMean } from "../../../inventory/suggest";
 import type { ComponentFault } from "../../refuse";
+import { backupOf } from "../../volumes/backup-modes";
+import { volumesOf } from "../../volumes/model";
+import { eraseFaults } from "../../volumes/plan";
 import type { Release } from "../schema";
 import { allowAdvice, allows } from "../schema/allowances";
 import { missingHelm } from "./helm";
@@ -33,7 +36,7 @@ const problemsOf = (site: Site, sources: ArtifactSources, release: Release) => [
 ];
 
 export function renderingFaults(site: Site, sources: ArtifactSources): ComponentFault[] {
-  return site.releases.flatMap((release) => {
+  const ofReleases = site.releases.flatMap((release) => {
     const { failure } = release.rendering ?? {};
     const path = `releases.${release.name}`;
     if (failure !== undefined && needsRendering(site, sources, release))
@@ -44,8 +47,22 @@ export function renderingFaults(site: Site, sources: ArtifactSources): Component
     return [
       ...[...new Set(reasons)].map((reason) => ({ path, reason })),
       ...metricsFaults(release),
+      ...backupPathFaults(site, release),
     ];
   });
+  return [...ofReleases, ...eraseFaults(site)];
+}
+
+function backupPathFaults(site: Site, { name, rendering }: Release): ComponentFault[] {
+  if (rendering?.facts === undefined) return [];
+  const known = volumesOf(site, { name }).map((volume) => volume.name);
+  const advice = known.length === 0 ? "remove this" : `write one of ${known.join(", ")}`;
+  return Object.keys(backupOf(site, name)?.volumes ?? {})
+    .filter((key) => key.startsWith("/") && !known.includes(key))
+    .map((key) => ({
+      path: `backups.releases.${name}.volumes`,
+      reason: `${key} is no host path that the chart writes to on a known node; ${advice}`,
+    }));
 }
 
 function metricsFaults({ name, metrics, rendering }: Release): ComponentFault[] {

@@ -7,8 +7,7 @@ import { generatedSecretsOf, planDataUsers } from "./mounts";
 import { planDataPlaces } from "./places";
 
 /**
- * The resource that every release waits for, so that a run without a preview is refused before it changes any. Undefined if
- * there are only charts without secrets and claims.
+ * The resource that every release waits for, so that a run without a preview is refused before it changes any.
  * @param secretValues by full name
  */
 export function dataGuard(
@@ -16,9 +15,8 @@ export function dataGuard(
   site: Site,
   secretValues: ReadonlyMap<string, pulumi.Output<string>>,
   parent: pulumi.Resource,
-): ReleaseData | undefined {
+): ReleaseData {
   const users = planDataUsers(site);
-  if (users.length === 0) return undefined;
   const watched = users.filter(
     ({ release, volumes, secrets }) =>
       !allows(release, "secret-changes") && Object.keys(volumes).length > 0 && secrets.length > 0,

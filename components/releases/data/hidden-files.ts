@@ -1,38 +1,48 @@
 /** A new volume must not take the place of files that the running container has written. */
-import { posix } from "node:path";
-import { command } from "../../../inventory/suggest";
-import type { HostAccess } from "../../../provider/access";
 import type { Reader } from "../../../provider/kind";
 import { quote, shellScripts } from "../../../provider/shell-file";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
-import { dataFolderOf, type DataVolumes, type StoredMount, storedMounts } from "./mounts";
+import { copyCommand, type DataHosts, folderOf, type HostFolder, importFrom } from "./copy-advice";
+import {
+  containerKey,
+  type DataVolumes,
+  isPgdata,
+  releasesIn,
+  type StoredMount,
+  storedMounts,
+} from "./mounts";
 
 const FIND_HIDDEN = shellScripts(__dirname, "../live/written.sh")("find_hidden");
 
-type Declared = Pick<ReleaseDataInputs, "directory" | "namespaces" | "workers">;
+type Declared = DataHosts & Pick<ReleaseDataInputs, "namespaces">;
 
-/** The volumes that containers get at paths where they had none. */
-export const addedMounts = (before: DataVolumes, after: DataVolumes): StoredMount[] =>
-  storedMounts(after).filter(
-    ({ key, container, mountPath }) =>
-      container !== undefined && key in before && !(mountPath in before[key]!),
-  );
+/** The volumes that containers get at paths where they had none. @param installed the releases of the last run */
+export function addedMounts(
+  before: DataVolumes,
+  after: DataVolumes,
+  installed = releasesIn(before),
+): StoredMount[] {
+  const identityOf = ({ release, container, mountPath }: StoredMount) =>
+    JSON.stringify([release, container, mountPath]);
+  const known = new Set(storedMounts(before).map(identityOf));
+  return storedMounts(after)
+    .filter((mount) => !isPgdata(mount) && !("readOnly" in mount.source))
+    .filter((mount) => installed.includes(mount.release) && !known.has(identityOf(mount)));
+}
 
 /** Asks the workers that are on, and fails if one does not answer. @returns the refusal, if there is one */
 export async function hiddenFilesFault(
   reader: Reader,
   mount: StoredMount,
-  { directory, namespaces, workers }: Declared,
+  declared: Declared,
 ): Promise<string | undefined> {
-  const { key, release, container, mountPath, source } = mount;
-  const destination = dataFolderOf(source, directory);
+  const { release, container, mountPath } = mount;
   const vars = {
-    namespace: namespaces[release]!,
+    namespace: declared.namespaces[release]!,
     container: container!,
     mount_path: mountPath,
-    destination: "path" in source ? source.path : "",
   };
-  const answers = workers
+  const answers = declared.workers
     .filter(({ offline }) => offline !== true)
     .map(async (access) => {
       const { stdout } = await reader.probe(access, { text: FIND_HIDDEN, vars });
@@ -40,31 +50,28 @@ export async function hiddenFilesFault(
     });
   const found = (await Promise.all(answers)).find(({ folder }) => folder !== "");
   if (found === undefined) return undefined;
+  const name = containerKey(release, container!);
   return (
-    `${key} has written files to ${mountPath}, and would lose them when it starts on the new, empty volume. To keep them, ` +
-    `${copyAdvice(mount, found.access, found.folder, destination)} while nobody uses the application, and then run this again. ` +
-    `To go on without them, add ${key} to \`volumes.abandon\``
+    `${name} has written files to ${mountPath}, and would lose them when it starts on the new, empty volume. To keep them, ` +
+    `${copyAdvice(mount, found, declared)} while nobody uses the application, and then run this again. ` +
+    `To go on without them, add ${name} to \`volumes.abandon\``
   );
 }
 
 /** @param written the folder on the container's node */
-function copyAdvice(
-  { key, mountPath, source }: StoredMount,
-  { host, user, address }: HostAccess,
-  written: string,
-  destination: ReturnType<typeof dataFolderOf>,
-): string {
-  const copyTo = (folder: string) => `cp -aT ${quote(written)} ${quote(folder)}`;
-  if ((destination.host ?? host) === host) {
-    const create = "claim" in source ? "install -d -m 0700" : "mkdir -p";
-    const parent = quote(posix.dirname(destination.folder));
-    return `run \`${create} ${parent} && ${copyTo(destination.folder)}\` as root on ${host}`;
-  }
+function copyAdvice(mount: StoredMount, written: HostFolder, hosts: DataHosts): string {
+  const { key, release, container, mountPath } = mount;
+  const destination = folderOf(mount, hosts);
+  const isChart = key !== containerKey(release, container!);
+  if (
+    destination &&
+    (isChart || destination.isShared || destination.access.host === written.access.host)
+  )
+    return copyCommand(written, destination, mount);
   // `import` stops the release, which removes the container's files.
-  const rescued = `/root/${key.replace("/", "-")}${mountPath.replace(/\W+/g, "-")}`;
-  const importIt = command(
-    "import",
-    `--data ${user}@${address}:${rescued} ${quote(`${key}:${mountPath}`)}`,
-  );
-  return `run \`${copyTo(rescued)}\` as root on ${host}, and \`${importIt}\` here,`;
+  const rescued = `/root/${release}-${container}${mountPath.replace(/\W+/g, "-")}`;
+  const rescue = `run \`cp -aT ${quote(written.folder)} ${quote(rescued)}\` as root on ${written.access.host}`;
+  if (isChart) return `${rescue}, to take them into the claim afterwards,`;
+  const importing = importFrom({ ...written, folder: rescued }, mount);
+  return `${rescue}, and \`${importing}\` here,`;
 }

@@ -1,4 +1,5 @@
 /** The flat format in which `ReleaseData` keeps the volumes of the last run. Only this module knows what its keys mean. */
+import { posix } from "node:path";
 import type { Site } from "../../../inventory/site";
 import { sortedEntries } from "../../../inventory/sorted-entries";
 import { type Location, sharedStorage } from "../../volumes/live/folders";
@@ -8,8 +9,19 @@ import type { Container } from "../containers/containers";
 import type { Release } from "../schema";
 import { fullName, mentionsIn, secretSettings, seedSetting } from "../secrets/secrets";
 
-/** A claim as "NAMESPACE/NAME", with its location as `host` if it is local; or a writable folder of a host. */
-export type Source = { readonly claim: string; readonly host?: string } | { readonly path: string };
+/**
+ * A claim as "NAMESPACE/NAME", with its location as `host` if it is local; or a folder of a host. Only the input `mounts` has a
+ * `subPath`, the `host` of a folder, and folders that are only read.
+ */
+export type Source =
+  | { readonly claim: string; readonly host?: string; readonly subPath?: string }
+  | { readonly path: string; readonly host?: Location; readonly readOnly?: true };
+
+/** Stands in the place of a mount path for the folder in which a chart's PostgreSQL looks for its data. */
+export const pgdataMount = "PGDATA";
+
+export const isPgdata = ({ mountPath }: { readonly mountPath: string }) =>
+  mountPath === pgdataMount;
 
 /**
  * What each container keeps its data in, by "RELEASE/CONTAINER" and by mount path. The containers of a chart are unknown, so it
@@ -50,10 +62,15 @@ export const locationOfClaim = ({ host }: { readonly host?: string }): Location 
 
 /** Without a host unless the volume is local. @param directory that of the shared claims */
 export function dataFolderOf(source: Source, directory: string): { host?: string; folder: string } {
-  if ("path" in source) return { folder: source.path };
-  if (source.host === undefined) return { folder: `${directory}/${source.claim}/data` };
-  const { host, disk } = parseLocation(source.host);
-  return { host, folder: localFolder(source.claim, disk) };
+  const location = locationOfClaim(source);
+  const { host, disk } = parseLocation(location);
+  const onHost = location === sharedStorage ? {} : { host };
+  if ("path" in source) return { ...onHost, folder: source.path };
+  const data =
+    location === sharedStorage
+      ? `${directory}/${source.claim}/data`
+      : localFolder(source.claim, disk);
+  return { ...onHost, folder: posix.join(data, source.subPath ?? "") };
 }
 
 /** All containers of releases from images, and the charts that have secrets or claims. */
@@ -99,7 +116,7 @@ function containerAsUser(release: Release, container: Container, own: readonly V
 const fullNames = (release: Release, secrets: readonly string[]) =>
   [...new Set(secrets.map((secret) => fullName(release.name, secret)))].sort();
 
-function sourceOf(volume: Volume): Source {
+export function sourceOf(volume: Volume): Source {
   if (volume.kind === "path") return { path: volume.name };
   const { claim, location } = volume;
   return { claim, ...(location !== sharedStorage && { host: location }) };

@@ -9,7 +9,8 @@ export function otherReleaseRefusals(
   declared: ReleaseDataInputs,
   live?: ReleaseDataInputs,
 ): string[] {
-  const edited = (["volumes", "secrets"] as const).flatMap((input) =>
+  const inputs = ["volumes", "secrets", ...(live?.mounts ? (["mounts"] as const) : [])] as const;
+  const edited = inputs.flatMap((input) =>
     Object.keys({ ...live?.[input], ...declared[input] }).filter(
       (key) => !sameValue(live?.[input][key], declared[input][key]),
     ),

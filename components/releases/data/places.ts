@@ -1,9 +1,10 @@
 import { type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
-import { localVolumes } from "../../volumes/local";
+import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
 import { isClaim, siteVolumes } from "../../volumes/model";
 import { volumeHosts, volumesDirectory } from "../../volumes/plan";
 import { planAwaitedFolders } from "./host-folders";
+import { planMounts } from "./mount-plan";
 import { planDataUsers } from "./mounts";
 import type { DataPlaces } from "./refusals";
 
@@ -15,6 +16,8 @@ export function planDataPlaces(site: Site, stack: string): DataPlaces {
   const workers = withRole(site, "worker");
   return {
     volumes: Object.fromEntries(planDataUsers(site).map(({ key, volumes }) => [key, volumes])),
+    mounts: planMounts(site),
+    acceptedLosses: acceptedLosses(site),
     sizes: Object.fromEntries(sizes),
     namespaces: Object.fromEntries(site.releases.map(({ name, namespace }) => [name, namespace])),
     abandoned: [...(site.volumes?.abandon ?? []), ...(site.volumes?.erase ?? [])],
@@ -22,7 +25,7 @@ export function planDataPlaces(site: Site, stack: string): DataPlaces {
     volumeHosts: volumeHosts(site).map(accessOf),
     awaited: planAwaitedFolders(site),
     workers: workers.map(accessOf),
-    localHosts: localVolumes(site).length > 0 ? workers.map((worker) => worker.name) : [],
+    localHosts: workers.map((worker) => worker.name),
     stack,
   };
 }

@@ -1,19 +1,30 @@
 import type { Reader } from "../../../provider/kind";
+import { shellScripts } from "../../../provider/shell-file";
 import { findFolders, type Folders } from "../../volumes/live/folders";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
+import { type DataHosts, folderOf } from "./copy-advice";
 import { addedMounts, hiddenFilesFault } from "./hidden-files";
 import { describeLeft, leftVolumes } from "./left-volumes";
+import { formerMounts } from "./mount-plan";
 import {
   type ClaimMount,
   claimMounts,
+  containerKey,
   locationOfClaim,
+  placeOf,
   type StoredMount,
   wholeNamespaceOf,
 } from "./mounts";
 import { arrivalFault, arrivals, departureFaults, type Refusal } from "./relocations";
 
+const FIND_FILES = shellScripts(__dirname, "../live/written.sh")("find_files");
+
 /** The inputs of ReleaseData that a command knows without Pulumi. */
 export type DataPlaces = Omit<ReleaseDataInputs, "secrets" | "generated">;
+
+/** Those of the last run. */
+export const storedMountsOf = (live: DataPlaces | undefined, declared: DataPlaces) =>
+  live?.mounts ?? formerMounts(live?.volumes ?? {}, declared);
 
 /** Why a run would leave data behind. @param live as in the state */
 export async function dataRefusals(
@@ -21,56 +32,84 @@ export async function dataRefusals(
   declared: DataPlaces,
   live?: DataPlaces,
 ): Promise<Refusal[]> {
-  const before = live?.volumes ?? {};
-  const left = leftVolumes(before, declared.volumes).filter(
-    ({ from }) => !declared.abandoned.includes(from.claim),
+  const before = storedMountsOf(live, declared);
+  const left = leftVolumes(before, declared.mounts).filter(
+    ({ from }) => !declared.abandoned.includes(placeOf(from.source)),
   );
-  const arriving = arrivals(before, declared.volumes);
+  const arriving = arrivals(live?.volumes ?? {}, declared.volumes);
   const workers = declared.workers.map(({ host }) => host);
   const leaving = (live?.localHosts ?? []).filter((host) => !workers.includes(host));
-  const added = addedMounts(before, declared.volumes).filter(
-    ({ key }) => !declared.abandoned.includes(key),
+  const added = addedMounts(before, declared.mounts, Object.keys(live?.namespaces ?? {})).filter(
+    ({ release, container }) => !declared.abandoned.includes(containerKey(release, container!)),
   );
   if (left.length + arriving.length + leaving.length + added.length === 0) return [];
   const folders = await foldersOf(reader, declared, live);
   const circumstances = { ...declared, folders, workers };
-  // If the new claim already has data, the release is returning to an earlier volume.
-  const stranded = left.filter(({ from, to }) => {
-    const mayHaveData = hasFiles(folders, from) ?? true;
-    const isReturning = to !== undefined && hasFiles(folders, to);
-    return mayHaveData && !isReturning;
-  });
+  const hosts = { ...declared, workers: allWorkers(declared, live) };
+  const isFilled = (mount: StoredMount) => mountHasFiles(reader, mount, folders, hosts);
+  // If the new place already has data, the release is returning to it, or they were copied or restored there.
+  const stranded = await filtered(
+    left,
+    async ({ from, to }) => ((await isFilled(from)) ?? true) && !(to && (await isFilled(to))),
+  );
   const misled = arriving.flatMap((arrival) => {
     const fault = arrivalFault(arrival, circumstances);
     return fault === undefined ? [] : { claim: arrival.claim, fault };
   });
-  const reported = [...stranded.map(({ from }) => from), ...misled].map(({ claim }) => claim);
-  const isEmpty = ({ source }: StoredMount) =>
-    "path" in source ||
-    (!reported.includes(source.claim) &&
-      !hasFiles(folders, { claim: source.claim, location: locationOfClaim(source) }));
-  const hiding = await Promise.all(
-    added.filter(isEmpty).map((mount) => hiddenFilesFault(reader, mount, declared)),
+  const reported = [
+    ...stranded.map(({ from }) => placeOf(from.source)),
+    ...misled.map(({ claim }) => claim),
+  ];
+  const empty = await filtered(
+    added,
+    async (mount) => !reported.includes(placeOf(mount.source)) && !(await isFilled(mount)),
   );
+  const hiding = await Promise.all(empty.map((mount) => hiddenFilesFault(reader, mount, declared)));
   return [
     ...hiding.flatMap((text) => (text === undefined ? [] : { text })),
     ...stranded.map((volume) => ({
-      text: describeLeft(volume, volume.to && declared.sizes[volume.to.claim]),
+      text: describeLeft(volume, hosts, volume.to && declared.sizes[placeOf(volume.to.source)]),
     })),
     ...misled.map(({ fault }) => fault),
     ...departureFaults(leaving, reported, circumstances).map((text) => ({ text })),
   ];
 }
 
-/** Of the former and the declared claims. It also asks the workers that leave in this run. */
+async function filtered<T>(items: readonly T[], passes: (item: T) => Promise<boolean>) {
+  const verdicts = await Promise.all(items.map(passes));
+  return items.filter((_, index) => verdicts[index]);
+}
+
+/** With those that leave in this run. */
+const allWorkers = (declared: DataPlaces, live = declared) => [
+  ...new Map(
+    [...live.workers, ...declared.workers].map((worker) => [worker.host, worker]),
+  ).values(),
+];
+
+/** Of the former and the declared claims. */
 export function foldersOf(reader: Reader, declared: DataPlaces, live = declared): Promise<Folders> {
   const claims = [live, declared].flatMap(({ volumes }) => claimMounts(volumes));
-  const workers = new Map(
-    [...live.workers, ...declared.workers].map((worker) => [worker.host, worker]),
-  );
-  return findFolders(reader, { ...declared, workers: [...workers.values()] }, [
+  return findFolders(reader, { ...declared, workers: allWorkers(declared, live) }, [
     ...new Set(claims.map(({ claim }) => claim)),
   ]);
+}
+
+/** Undefined if no host can check. */
+async function mountHasFiles(
+  reader: Reader,
+  mount: StoredMount,
+  folders: Folders,
+  hosts: DataHosts,
+): Promise<boolean | undefined> {
+  const { source } = mount;
+  if ("claim" in source && source.subPath === undefined)
+    return hasFiles(folders, { claim: source.claim, location: locationOfClaim(source) });
+  const place = folderOf(mount, hosts);
+  if (place === undefined) return undefined;
+  const script = { text: FIND_FILES, vars: { folder: place.folder } };
+  const { code, stdout } = await reader.probe(place.access, script);
+  return code === 0 ? stdout !== "" : undefined;
 }
 
 /** Undefined if no host can check. The claim of a chart stands for all of its namespace. */

@@ -1,6 +1,16 @@
-# Finds what running containers have written where no volume keeps it.
+# Finds what running containers have written where no volume keeps it. It reads the OCI bundles of containerd.
 
-. ./misplaced.sh
+. ../../../provider/waiting.sh
+
+bundles=/run/containerd/io.containerd.runtime.v2.task/k8s.io
+
+# Prints "MOUNT_PATH<tab>SOURCE" for each writable bind mount of $bundle.
+writable_mounts() {
+  grep -so '"destination":"[^"]*","type":"bind","source":"[^"]*","options":\[[^]]*"rw"' "$bundle/config.json" |
+    awk -F '"' '{ print $4 "\t" $12 }'
+}
+
+annotation() { grep -so "\"io.kubernetes.cri.$1\":\"[^\"]*" "$bundle/config.json" | cut -d '"' -f 4; }
 
 # Prints the bundle of each container of this node that has the name $container in $namespace.
 bundles_of_container() {
@@ -21,9 +31,8 @@ written_at() {
     END { print source "\t" substr(ENVIRON["wanted"], length(place) + 1) }'
 }
 
-# Prints the folder to copy if a new volume at $mount_path would hide files of $container, unless $destination has files.
+# Prints the folder to copy if a new volume at $mount_path would hide files of $container.
 find_hidden() {
-  [ -z "$destination" ] || [ -z "$(find "$destination/" ! -type d -print -quit 2>/dev/null)" ] || return 0
   bundles_of_container | while read -r bundle; do
     written_at | while IFS=$(printf '\t') read -r source rest; do
       # A link of the container's would lead to files of the node.
@@ -41,14 +50,7 @@ find_hidden() {
   done | head -n 1
 }
 
-# Prints "NAMESPACE CONTAINER MIB FOLDER", separated by tabs, for each of $containers that has written at least 20 MiB. They are
-# lines of "NAMESPACE CONTAINER".
-find_unkept() {
-  printf '%s\n' "$containers" | while read -r namespace container; do
-    bundles_of_container | head -n 1 | while read -r bundle; do
-      written_outside | while read -r kibibytes folder; do
-        [ "$kibibytes" -lt 20480 ] || printf '%s\t%s\t%s\t%s\n' "$namespace" "$container" $((kibibytes / 1024)) "$folder"
-      done
-    done
-  done
-}
+# Prints something if $folder is or has a file. It fails if that cannot be told.
+find_files() { within 30 print_first_file; }
+
+print_first_file() { [ ! -e "$folder" ] || find -H "$folder" -name .croft-restore -prune -o -type f -print -quit; }

@@ -157,6 +157,21 @@ function restarting(olds: Values, news: Values, isStopped: boolean): string[] {
     .map(({ name }) => name);
 }
 
+/** The workloads that lose pods. What a chart's values or a new version of Croft's own chart do to them is not known here. */
+export function replacedPods(from: Revised, to: Revised): string[] | "all" {
+  const [olds, news] = [from.values, to.values];
+  const isChart = chartVersionKey in to.versions || chartVersionKey in from.versions;
+  if (isChart) return differ(from, to) ? "all" : [];
+  if (differ(olds["global"], news["global"])) return "all";
+  const replicas = (values: Values, pod: string) =>
+    Number(fieldsOf(fieldsOf(values["pods"])[pod])["replicas"] ?? 0);
+  return Object.keys(fieldsOf(olds["pods"])).filter(
+    (pod) =>
+      replicas(news, pod) < replicas(olds, pod) ||
+      differ(templateOf(olds, pod), templateOf(news, pod)),
+  );
+}
+
 /** What charts/programs makes a pod's template of. Ports are only in its Services. */
 function templateOf(values: Values, pod: string): unknown {
   const its = fieldsOf(fieldsOf(values["pods"])[pod]);

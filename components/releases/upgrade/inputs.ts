@@ -1,5 +1,6 @@
 import { command } from "../../../inventory/suggest";
 import type { HostAccess } from "../../../provider/access";
+import type { UnkeptSearch } from "../../kubernetes/live/pods/unkept";
 import type { ReadPaths } from "../data/host-folders";
 
 /** A route of a release, and the Service that answers it. */
@@ -47,6 +48,14 @@ export interface UpgradePlan {
   readonly paths: readonly string[];
   /** Those that its backup has. @default absent: none */
   readonly savedPaths?: readonly string[];
+  /** The volumes and paths with data that its backup lacks. @default absent: none */
+  readonly unsaved?: readonly string[];
+  /** For the check of data outside volumes. @default absent: the release allows their loss */
+  readonly unkept?: {
+    /** The names of the pods that may lose them. */
+    readonly abandoned: readonly string[];
+    readonly covered: NonNullable<UnkeptSearch["covered"]>;
+  };
   /** Its read-only `path` volumes. @default absent: none */
   readonly readPaths?: readonly ReadPaths[];
   /** @default absent: none */
@@ -57,7 +66,7 @@ export interface UpgradePlan {
   readonly members: readonly HostAccess[];
   /** The hosts that ask the web apps. */
   readonly workers: readonly HostAccess[];
-  /** They pull the new images first. */
+  /** They may run its pods, and pull the new images first. */
   readonly nodes: readonly ImageNode[];
   /** How long the pods of a chart may take after Helm. @default absent: Helm has waited for all of them */
   readonly readySeconds?: number;

@@ -3,7 +3,7 @@ import type { Inspection } from "../../../provider/kind";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../lifecycle/steps";
 import { allowAdvice } from "../schema/allowances";
-import { describeChanges, type Revised } from "./changes";
+import { describeChanges, replacedPods, type Revised } from "./changes";
 import { sameVersions, type Versions } from "./versions";
 import type { ChartInputs } from "../live/chart/render";
 import { describeDowngrades } from "./downgrade";
@@ -25,11 +25,20 @@ export const withoutBackupAdvice = (release: string) =>
 export const needsOldVersion = ({ hooks = [] }: StoredRelease) =>
   hooks.some(({ events }) => events?.includes("pre-upgrade"));
 
+export interface ReleaseInspection extends Inspection {
+  /** The names of the workloads that would lose pods. @default none */
+  readonly replaced?: readonly string[] | "all";
+}
+
 /**
  * The line that says what a run does to a release, and the warnings of a downgrade and of an upgrade without a backup.
  * @param from the versions that its data belong to
  */
-export function inspect(newest: StoredRelease, from: Versions, declared: Declared): Inspection {
+export function inspect(
+  newest: StoredRelease,
+  from: Versions,
+  declared: Declared,
+): ReleaseInspection {
   const { release, upgrade } = declared;
   const isUpgrade = !sameVersions(from, declared.versions);
   const isBackedUp =
@@ -38,6 +47,7 @@ export function inspect(newest: StoredRelease, from: Versions, declared: Declare
     (hasClaims(newest) || upgrade.savedPaths !== undefined);
   const before = { versions: isUpgrade ? from : versionsIn(newest), values: newest.config ?? {} };
   const hook = needsOldVersion(newest) ? ", and then started again for its pre-upgrade hook" : "";
+  const except = upgrade.unsaved ? `, except ${upgrade.unsaved.join(", ")}` : "";
   const postgres = planConversions(
     release,
     isUpgrade ? before.values : {},
@@ -49,16 +59,20 @@ export function inspect(newest: StoredRelease, from: Versions, declared: Declare
     .map(({ to }) => to.container);
   // A rollback corrects the inventory after its preview.
   const refusals = inheritedHolder(release) === undefined ? postgres.refusals : [];
+  const isStopped = isBackedUp || converted.length > 0;
+  // The comparison of its objects tells better.
+  const isRendered = Boolean(declared.chart);
   const parts = [
     ...describeChanges(before, declared, isBackedUp, converted),
     ...(converted.length > 0 ? ["its data are converted", `${release} stops meanwhile`] : []),
     ...(isBackedUp
-      ? [upgrade.backupObstacle ? "CANNOT be backed up first" : `backed up first${hook}`]
+      ? [upgrade.backupObstacle ? "CANNOT be backed up first" : `backed up first${except}${hook}`]
       : []),
   ];
   return {
     details: parts.length === 0 ? [] : [`${release}: ${parts.join("; ")}`],
     ...(refusals.length > 0 && { refusals }),
+    replaced: isStopped ? "all" : isRendered ? [] : replacedPods(before, declared),
     warnings: [
       ...postgres.warnings.map((text) => `releases.${release}: ${text}`),
       ...(isBackedUp && upgrade.backupObstacle
@@ -67,7 +81,7 @@ export function inspect(newest: StoredRelease, from: Versions, declared: Declare
           ]
         : []),
       ...(refusals.length > 0 ? [] : downgraded(newest, from, declared)),
-      ...(isUpgrade && upgrade.warns ? unprotected(newest, declared) : []),
+      ...(isUpgrade && upgrade.warns && !isBackedUp ? unprotected(newest, declared) : []),
     ],
   };
 }

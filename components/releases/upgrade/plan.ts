@@ -1,12 +1,17 @@
 import { type Host, isTainted, type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
+import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
+import { isSystemPath, isWithRelease } from "../../volumes/backup-modes";
+import { isPath, isWritten, volumesOf } from "../../volumes/model";
 import { chartRoutes } from "../charts/ingress";
 import { planReadPaths, writablePaths } from "../data/host-folders";
+import { mountsOfRelease } from "../data/mount-plan";
+import { storedMounts } from "../data/mounts";
 import { helmSecondsOf } from "../install/slow-images";
 import type { ImageNode, UpgradePlan, WebAppBackend } from "./inputs";
 import type { Release } from "../schema";
 import { allows } from "../schema/allowances";
-import { isDeclaredStopped } from "../containers/containers";
+import { isDeclaredStopped, isWithin } from "../containers/containers";
 import { majorOf } from "./postgres/layout";
 import { planDatabases } from "./postgres/pgdata";
 import { hostOfPage } from "../schema/page";
@@ -23,11 +28,11 @@ export function planUpgrade(
   backupHost: Host | undefined,
 ): UpgradePlan {
   const release = site.releases.find((one) => one.name === name);
-  const backup = site.backups?.releases?.find((one) => one.name === name);
-  const isListed = backup !== undefined;
-  const savedPaths = Object.entries(backup?.volumes ?? {}).flatMap(([key, mode]) =>
-    key.startsWith("/") && mode !== "none" ? key : [],
-  );
+  const isListed = site.backups?.releases?.some((backup) => backup.name === name) ?? false;
+  const savedPaths = volumesOf(site, { name })
+    .filter((volume) => isPath(volume) && isWithRelease(volume.coverage))
+    .map((volume) => volume.name);
+  const unsaved = release && isListed ? unsavedData(site, release, savedPaths) : [];
   const isExempt = release === undefined || allows(release, "upgrade-without-backup");
   const backupAccess = isListed && !isExempt && backupHost !== undefined && accessOf(backupHost);
   const webApps = release === undefined ? [] : backendsOf(site, release);
@@ -53,17 +58,41 @@ export function planUpgrade(
     backupHost: backupAccess,
     ...(backupAccess &&
       away && { backupObstacle: `${away.name}, which has the backups, is declared ${away.state}` }),
-    warns: !isListed && !isExempt && !allows(release, "no-backup"),
+    warns: !isExempt && !allows(release, "no-backup"),
     paths: release === undefined ? [] : writablePaths(site, release),
     ...(savedPaths.length > 0 && { savedPaths }),
+    ...(unsaved.length > 0 && { unsaved }),
+    ...(release &&
+      !allows(release, "writes-outside-volumes") && { unkept: planUnkept(site, release) }),
     ...(readPaths.length > 0 && { readPaths }),
     ...(databases.length > 0 && { databases }),
     webApps,
     members: isWatched ? withRole(site, "control-plane").map(accessOf) : [],
     workers: webApps.length > 0 ? withRole(site, "worker").map(accessOf) : [],
-    nodes: (release?.programs ?? release?.rendering) ? imageNodes(site) : [],
+    nodes: release ? imageNodes(site) : [],
     ...(isStoppedChart && { readySeconds: helmSecondsOf(release) }),
   };
+}
+
+/** The names of what a release can write to, and its backup lacks. */
+function unsavedData(site: Site, release: Release, savedPaths: readonly string[]): string[] {
+  const own = volumesOf(site, release)
+    .filter((volume) => isWritten(volume) && !isWithRelease(volume.coverage))
+    .map((volume) => volume.name);
+  const ofChart = release.rendering?.facts?.writableHostPaths ?? [];
+  return [...new Set([...own, ...ofChart])].filter(
+    (name) => !isSystemPath(name) && !savedPaths.some((saved) => isWithin(name, saved)),
+  );
+}
+
+function planUnkept(site: Site, release: Release): NonNullable<UpgradePlan["unkept"]> {
+  const covered: Record<string, string[]> = {};
+  const mounts = storedMounts(Object.fromEntries(mountsOfRelease(site, release)));
+  for (const { container, mountPath, source } of mounts)
+    if (!("readOnly" in source)) (covered[container!] ??= []).push(mountPath);
+  for (const { name, tmpfs } of release.programs ?? [])
+    for (const mountPath of Object.keys(tmpfs)) (covered[name] ??= []).push(mountPath);
+  return { abandoned: acceptedLosses(site).flatMap(({ pod }) => pod ?? []), covered };
 }
 
 export const imageNodes = (site: Site): ImageNode[] =>

@@ -1,10 +1,14 @@
 import { sameValue } from "../../../provider/grpc/detailed-diff";
-import type { Inspection, Live, Reader } from "../../../provider/kind";
+import type { Live, Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
+import { isLasting } from "../charts/containers";
+import { releasedObjects } from "../kinds/release-objects/manifest";
 import { inspectChart } from "../live/chart/preview";
 import { missingPaths } from "../live/missing-paths";
+import { unkeptRefusals } from "../live/unkept-data";
+import { replacedPods } from "./changes";
 import { noteAnswers } from "./edits";
-import { inspect } from "./inspect";
+import { inspect, type ReleaseInspection } from "./inspect";
 import { progressOf, versionsIn } from "./record";
 import { leavesOf, sameVersions, type Versions } from "./versions";
 import type { Records } from "../kinds/release-objects/record";
@@ -52,6 +56,25 @@ function addedReadPaths({ config = {} }: StoredRelease, { upgrade }: ReleaseObje
   }));
 }
 
+const workloadsOf = ({ manifest, name, namespace }: StoredRelease) =>
+  releasedObjects(manifest, name, namespace)
+    .filter(isLasting)
+    .map(({ metadata }) => metadata.name);
+
+const refusing = (release: string, refusals: readonly string[]) =>
+  refusals.length === 0 ? {} : { refusals: refusals.map((text) => `releases.${release}: ${text}`) };
+
+/** For an installed release that the state lacks, and that has therefore had no inspection. */
+export function adoptionRefusals(
+  reader: Reader,
+  newest: StoredRelease,
+  declared: ReleaseObjectsInputs,
+): Promise<string[]> {
+  const installed = { versions: versionsIn(newest), values: newest.config ?? {} };
+  const isSame = replacedPods(installed, declared).length === 0;
+  return unkeptRefusals(reader, declared, isSame ? [] : workloadsOf(newest));
+}
+
 /** Adds the live versions to a read, and the line that says what the next declaration changes. */
 export function withUpgrade(
   reader: Reader,
@@ -66,10 +89,16 @@ export function withUpgrade(
     async inspect(news) {
       const { release, namespace, chart } = news;
       if (namespace !== declared.namespace)
-        return { details: [`${release}: moves to the namespace ${namespace}; all pods restart`] };
+        return {
+          details: [`${release}: moves to the namespace ${namespace}; all pods restart`],
+          ...refusing(
+            release,
+            await unkeptRefusals(reader, news, workloadsOf(newest), declared.namespace),
+          ),
+        };
       if (sameVersions(versions, news.versions) && !sameValue(newest.config ?? {}, news.values))
         await noteAnswers(reader, news);
-      const all: Inspection[] = [
+      const all: ReleaseInspection[] = [
         inspect(newest, versions, news),
         ...(chart ? await inspectChart(newest, declared, { ...news, chart }) : []),
         {
@@ -80,13 +109,17 @@ export function withUpgrade(
           ],
         },
       ];
-      const refusals = all
-        .flatMap((one) => one.refusals ?? [])
-        .map((text) => `releases.${release}: ${text}`);
+      const replaced = all.flatMap(({ replaced = [] }) =>
+        replaced === "all" ? workloadsOf(newest) : replaced,
+      );
+      const refusals = [
+        ...all.flatMap(({ refusals = [] }) => refusals),
+        ...(await unkeptRefusals(reader, news, replaced)),
+      ];
       return {
         details: all.flatMap(({ details }) => details),
         warnings: all.flatMap(({ warnings = [] }) => warnings),
-        ...(refusals.length > 0 && { refusals }),
+        ...refusing(release, refusals),
       };
     },
   };

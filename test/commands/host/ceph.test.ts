@@ -110,7 +110,11 @@ test("the claims and paths on the CephFS are lost with Ceph, and not with a host
 test("what a new Ceph does not get back is named", () => {
   const withMore = {
     ...site,
-    backups: { ...site.backups, folders: ["/srv/vault"] },
+    backups: {
+      ...site.backups,
+      folders: ["/srv/vault"],
+      releases: [{ name: "wiki", before: {}, volumes: { "/srv/home/films": "none" } }],
+    },
     storage: {
       ...site.storage,
       objects: { users: ["photos"] },

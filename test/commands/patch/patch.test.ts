@@ -30,6 +30,7 @@ function world(site = lab) {
       ...(notes.has(one.name) && { unfinished: notes.get(one.name)! }),
     }),
     problems: async () => [],
+    refuseUnkept: async () => undefined,
     download: async () => undefined,
     begin: async ({ name }, degraded) => notes.set(name, degraded),
     end: async ({ name }) => notes.delete(name),
@@ -196,4 +197,12 @@ test("a release with a local volume is announced, and its pods are not waited fo
     "     ! while it is drained, plex pauses: its local volume is on this host",
   );
   expect([log, said.filter((line) => line.includes("waiting"))]).toEqual([turnOf("node2"), []]);
+});
+
+test("no host is drained or restarted while a pod there has data outside its volumes", async () => {
+  const { run, log } = world();
+  const refuseUnkept = ({ name }: Host) =>
+    name === "gate" ? Promise.resolve() : Promise.reject(new Error("the pod would lose data"));
+  await run(["--yes"], { refuseUnkept }).catch(() => false);
+  expect(log.filter((step) => !step.endsWith(" gate"))).toEqual([]);
 });

@@ -39,6 +39,7 @@ class Room {
 
   /** What the check finds before a host goes down. */
   readonly risks: string[] = [];
+  refuseUnkept = (): Promise<void> => Promise.resolve();
 
   /** For how many more health checks a pod is starting. */
   startingFor = 0;
@@ -67,6 +68,7 @@ class Room {
         served()
           ? this.startingPods()
           : [{ topic: "pages", severity: "degraded", text: "https://wiki/ does not answer" }],
+      refuseUnkept: () => this.refuseUnkept(),
       downtimeRisks: async () => this.risks,
       pause: () => Promise.resolve(),
     });
@@ -260,4 +262,11 @@ test.each([
   ["cycle gate", "nothing can cut the power of gate; `power` in the inventory could"],
 ])("refused: %s", async (line, reason) => {
   await expect(new Room().does(line)).rejects.toThrow(reason);
+});
+
+test("nothing goes down while a pod has data outside its volumes", async () => {
+  const room = new Room();
+  room.refuseUnkept = () => Promise.reject(new Error("the pod would lose data"));
+  await expect(room.does("off --yes")).rejects.toThrow("the pod would lose data");
+  expect(room.log).toEqual([]);
 });

@@ -5,13 +5,16 @@ import type { Session } from "../../../provider/kind";
 import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
 import { nodes, smallSite } from "../../support/site";
 
-async function restarting(answers: Record<string, unknown>) {
+async function restarting(answers: Record<string, unknown>, unkept = "") {
   const steps: string[] = [];
   const lines: string[] = [];
   const session: Session = {
     signal: new AbortController().signal,
     progress() {},
-    probe: async () => ({ ...stepAnswer(), stdout: "{}" }),
+    probe: async (_access, { vars }) => ({
+      ...stepAnswer(),
+      stdout: vars?.["request"] ? unkept : "{}",
+    }),
     async run(_access, script, options) {
       const step = stepOf(script, options)!;
       steps.push(step);
@@ -59,3 +62,13 @@ test("it does not start a release on half-written data", async () =>
       "an interrupted restore, move or import has left page stopped, and its data may be half written; run that command again",
     steps: ["acquire", "stopped_for", "free"],
   }));
+
+test("it replaces no pod that has data outside its volumes", async () => {
+  const finding = { namespace: "web", pod: "page-1", container: "app", problem: "app has files" };
+  expect(await restarting({ restart: true }, JSON.stringify(finding))).toMatchObject({
+    result: expect.stringMatching(
+      /^Nothing was stopped, since the pod web\/page-1 would be replaced/,
+    ),
+    steps: ["acquire", "stopped_for", "free"],
+  });
+});

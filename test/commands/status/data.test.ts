@@ -75,6 +75,12 @@ const killed = (days: number) => {
   };
 };
 
+const unkept = {
+  ...{ namespace: "wiki", pod: "wiki-1", container: "wiki" },
+  problem:
+    "wiki has written 42 MiB to /var/lib/my sql, which is not a volume, while its volume /data is empty",
+};
+
 describe.each<[string, Answers, string]>([
   [
     "oom-kills",
@@ -83,7 +89,7 @@ describe.each<[string, Answers, string]>([
   ],
   [
     "writes-outside-volumes",
-    { misplaced: answer({ misplaced: "wiki\twiki-1\twiki\t/data\t42\t/var/lib/my sql\n" }) },
+    { unkept: answer({}, { stdout: JSON.stringify(unkept) }) },
     "pod wiki/wiki-1: wiki has written 42 MiB to /var/lib/my sql, which is not a volume, while its volume /data is empty",
   ],
   [
@@ -229,15 +235,15 @@ describe("volumes that may be intended as they are", () => {
     expect(noted({}, siteWith(wiki, backups))).toEqual(expected),
   );
 
-  test("a release's backup does not cover its writable path", () => {
+  test("a release's backup covers its writable path, and a read-only one needs none", () => {
     const volumes = {
       "/data": "1Gi",
       "/in": { path: "/mnt/in" },
       "/films": { path: "/mnt/films", readOnly: true },
     };
-    expect(noted({ paths: answer({ sizes: "" }) }, siteWith({ host: "node1", volumes }))).toEqual([
-      "volume node1:/mnt/in: no backup covers it (size unknown)",
-    ]);
+    expect(noted({ paths: answer({ sizes: "" }) }, siteWith({ host: "node1", volumes }))).toEqual(
+      [],
+    );
   });
 
   test("a folder is unused if its claim was released, or is not in the cluster", () => {

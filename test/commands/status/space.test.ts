@@ -74,16 +74,13 @@ test.each([
 });
 
 test("a path that the hosts' backups exclude is not covered", () => {
-  const backups = { releases: { app: {} }, folders: ["/"] };
+  const backups = { folders: ["/"] };
   expect(uncoveredWarnings(siteWith({}, backups))).toEqual([]);
   const site = siteWith({}, { ...backups, exclude: ["/srv/home"] });
-  const advice = expect.stringContaining(
-    'Add `"/srv/home/my scans": stopped` to `backups.releases.app.volumes`',
-  );
-  expect([uncoveredWarnings(site), look({}, site).notes.map((one) => one.advice)]).toEqual([
-    [advice],
-    [advice],
-  ]);
+  const advice = expect.stringContaining("Add `app: {}` to `backups.releases`");
+  expect(uncoveredWarnings(site).filter((text) => text.includes("my scans"))).toEqual([advice]);
+  const following = siteWith({}, { ...backups, exclude: ["/srv/home"], releases: { app: {} } });
+  expect([uncoveredWarnings(following), look({}, following).notes]).toEqual([[], []]);
 });
 
 test("a path whose backup has shrunk is named as it is written", () => {
@@ -99,7 +96,7 @@ test("a stop of more than a minute is noted until the advice is followed, which 
   expect(after(61)).toEqual([
     {
       subject: "release app",
-      problem: "its last backup has stopped it for 61 seconds",
+      problem: "its last backup has paused or stopped it for 61 seconds",
       advice: expect.stringMatching(
         /^If library holds .*`library: live` to `backups.releases.app.volumes`/,
       ),

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkScriptPath } from "../../../components/backups/live/places";
+import { checkScriptPath, clockScriptPath } from "../../../components/backups/live/places";
 import { renderBackupScript } from "../../../components/backups/render";
 import { access } from "../../provider/support/world";
 import { scriptFrom } from "../../support/scripts";
@@ -11,7 +11,7 @@ const etcd = `case $* in *" ps "*) echo 1f ;; *" exec "*) echo snapshot >"$host/
 const make = (host: StandInHost, cluster: string) =>
   host.run(access, {
     text: `set -- config.yaml; mkdir -p /var/lib/croft/backups /var/lib/etcd/member/wal; export HOME=/var/lib/croft/backups
-mkdir -p /usr/local/lib/croft; touch ${checkScriptPath}
+mkdir -p /usr/local/lib/croft; touch ${checkScriptPath} ${clockScriptPath} "$HOME/repository"
 ${renderBackupScript({ folders: [] }, [])}`,
     vars: { cluster },
   });

@@ -55,7 +55,7 @@ test("releases are backed up by a control plane that is present, and nothing run
   expect(plan?.by.host).toBe(node2);
   expect(plan?.borrowed?.repository).toBe("ssh://backups/srv/kept/node1");
   expect(plan?.releases).toEqual([
-    { name: "wiki", namespace: "web", before: { db: "dump" }, allow: [], paths: [], pathNodes: {} },
+    { name: "wiki", namespace: "web", before: { db: "dump" }, allow: [], paths: [] },
   ]);
   expect(planReleaseBackups(site)).toBeUndefined();
 });

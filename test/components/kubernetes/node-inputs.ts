@@ -20,6 +20,7 @@ export const nodeInputs: NodeInputs = {
   authority,
   peers: [access("node1"), access("node2")],
   version: "v1.36.2",
+  acceptedLosses: [],
   reservedMiB: 384,
   unit: "unit",
   kubeletConfig: "",

@@ -77,6 +77,10 @@ export class StandInHost implements Session {
         // Processes of this machine are not the node's.
         .replaceAll("/sys/fs/cgroup", `${this.folder}/cgroup`)
         .replaceAll("/var/lib/containerd", `${this.folder}/containerd`)
+        .replaceAll(
+          "/run/containerd/io.containerd.runtime.v2.task/k8s.io",
+          `${this.folder}/bundles`,
+        )
         .replaceAll("/run/flannel", `${this.folder}/flannel`)
         .replaceAll("/var/lib/ceph", `${this.folder}/ceph`)
         .replaceAll("/var/log/ceph", `${this.folder}/ceph-log`)

@@ -66,12 +66,24 @@ test("Kubernetes 1.37, which has etcd 3.7, follows only a release whose etcd can
 });
 
 test("a worker that was off for long may skip minor versions, a control plane may not", async () => {
-  const session = new FakeSession({});
+  const session = new FakeSession({ node3: {} });
   const live = { version: "v1.34.1" };
   expect(await worker.refuse!(session, nodeInputs, { ...nodeInputs, ...live })).toEqual([]);
   expect(
     await controlPlane.refuse!(session, controlPlaneInputs, { ...controlPlaneInputs, ...live }),
   ).toEqual([expect.stringMatching(/declare a v1.35 release before v1.36.2$/)]);
+});
+
+test("no node is upgraded while a pod there has data outside its volumes, unless their loss is accepted", async () => {
+  const finding = { namespace: "web", pod: "db-0", container: "db", problem: "db has files" };
+  const session = new FakeSession({ node3: { stdout: JSON.stringify(finding) } });
+  const live = { ...nodeInputs, version: "v1.36.1" };
+  expect(await worker.refuse!(session, nodeInputs, live)).toEqual([
+    expect.stringMatching(/^the pod web\/db-0 would be replaced, and lose data: db has files\./),
+  ]);
+  const accepting = { ...nodeInputs, acceptedLosses: [{ namespace: "web", pod: "db-0" }] };
+  expect(await worker.refuse!(session, accepting, live)).toEqual([]);
+  expect(await worker.refuse!(session, nodeInputs, nodeInputs)).toEqual([]);
 });
 
 /** node3 with a kubelet of v1.36.2, read in the real shell. @param image of its API server */
@@ -96,7 +108,7 @@ test("an upgrade that ended before the kubelet's turn can be continued, but not 
   const live = await withServer("registry.k8s.io/kube-apiserver:v1.37.0");
   expect(live.version).toBe("v1.36.2, API server v1.37.0");
   const refusals = (version: string) =>
-    controlPlane.refuse!(new FakeSession({}), { ...controlPlaneInputs, version }, live);
+    controlPlane.refuse!(new FakeSession({ node3: {} }), { ...controlPlaneInputs, version }, live);
   expect(await refusals("v1.36.2")).toEqual([
     "it runs v1.37.0, and Kubernetes cannot be downgraded; declare v1.37.0 or later",
   ]);

@@ -60,9 +60,10 @@ describe.runIf(has("borg", "python"))("a backup of large volumes", { timeout: 24
     ["db", "db has the database at /var/lib/mysql"],
     ["fils", "fils is none of its volumes; write one of db, files"],
   ])("with `%s: live` for a chart is consistent, and names the mistake", async (name, message) => {
-    const { stops, backUp, archives } = await borgSite({}, () => ({ [name]: "live" }));
+    const modes = { db: "paused", [name]: "live" } as const;
+    const { host, backUp, archives } = await borgSite({}, () => modes);
     await expect(backUp()).rejects.toThrow(message);
-    expect([stops.count, await archives()]).toEqual([1, "release@page\n"]);
+    expect([host.text("pauses"), await archives()]).toEqual(["PAUSED\n", "release@page\n"]);
   });
 
   test("passes over a file that has vanished, and is not clean with one that cannot be read", async () => {

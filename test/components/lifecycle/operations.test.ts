@@ -151,7 +151,7 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
     const table = () => sh("cat volumes/web/db/data/table");
     await site.backUp();
     await sh(`borg init --encryption none former; cd volumes/web; echo newest >db/data/table
-      borg create ../../former::release@page@2999Z db/data files/data; echo later >db/data/table`);
+      borg create ../../former::release@page@${new Date().toISOString()} db/data files/data; echo later >db/data/table`);
     await site.restore();
     expect(await table()).toBe("newest\n");
     on(/^borg list.*former/, () => locked);

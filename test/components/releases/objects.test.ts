@@ -7,6 +7,7 @@ import { differingFields } from "../../../components/kubernetes/live/addons/obje
 import { chartMetadata } from "../../../components/releases/charts/metadata";
 import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
 import { descriptionOf } from "../../../components/releases/kinds/release-objects/revision";
+import { imageNodes } from "../../../components/releases/upgrade/plan";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { record } from "../../support/record";
@@ -149,7 +150,9 @@ test("edited objects are restored before Helm upgrades their release, and the ne
     versions: { "chart.version": chartMetadata("charts/visits").version },
     upgrade: {
       ...{ stack: "test", backupHost: false, warns: true },
-      ...{ paths: [], webApps: [], members: [], workers: [], nodes: [] },
+      ...{ paths: [], webApps: [], members: [], workers: [] },
+      nodes: imageNodes(site),
+      unkept: { abandoned: [], covered: {} },
     },
     confidential: false,
     chart: false,

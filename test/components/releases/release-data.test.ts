@@ -79,7 +79,7 @@ describe("a volume with data", () => {
     [
       "a path in its place",
       wiki({ db: { image, volumes: { "/data": { path: "/srv/home/db" } } } }),
-      "would run without",
+      "would start on the empty folder /srv/home/db",
     ],
   ])("nor by %s", async (_, after, expected) =>
     expect((await change(before, after, data)).refusals).toEqual([

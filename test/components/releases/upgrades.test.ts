@@ -140,6 +140,7 @@ test("a backup stops the whole release, and only new versions get one", () => {
   expect(said(before, upgraded, {}, { backups })).toEqual({
     details: ["wiki: db 11.8 -> 12.1; app, db restart; backed up first"],
     warnings: [],
+    replaced: "all",
   });
   expect(
     said(before, ofImages({ app, db: { ...db, memory: "2Gi" } }), {}, { backups }).details,
@@ -156,6 +157,7 @@ test("an upgrade of volumes without a backup gets a warning, unless that is allo
     expect(said(before, upgraded, { allow: ["upgrade-without-backup"] }, sections)).toEqual({
       details: ["wiki: db 11.8 -> 12.1; db restarts"],
       warnings: [],
+      replaced: ["db"],
     });
 });
 

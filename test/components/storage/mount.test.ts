@@ -27,6 +27,7 @@ const hostWith = (options: string, driver: "kernel" | "fuse") =>
 echo "fuse.ceph-fuse $1"`,
     modprobe: `[ ${driver} = kernel ]`,
     crictl: "exit 1",
+    unshare: "exit 1",
     ...Object.fromEntries(
       ["mount", "umount", "systemctl"].map((name) => [name, `echo "${name} $*" >>"$host/calls"`]),
     ),

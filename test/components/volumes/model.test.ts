@@ -42,10 +42,10 @@ test("each volume has its owner, its folder and its way into a backup", () =>
     "wiki nuc:/srv/croft-local/wiki/app-cache/data none",
     "wiki nuc:/srv/croft-local/wiki/app-files/data live",
     "wiki nuc:/srv/scans uncovered",
-    "wiki nas:/mnt/big/croft-volumes/wiki/db-db/data stopped",
+    "wiki nas:/mnt/big/croft-volumes/wiki/db-db/data paused",
     "wiki nas:/srv/scans stopped",
-    "reader nas:/srv/scans/2026 folder",
-    "reader nas:/home/me/books folder",
+    "reader nas:/srv/scans/2026 paused",
+    "reader nas:/home/me/books paused",
   ]));
 
 test("of a path on two nodes, a backup means that of the last container", () =>

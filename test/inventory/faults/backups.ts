@@ -198,10 +198,10 @@ export const cases = faultCases("backups", [
     ],
   },
   {
-    title: "backups of releases: only a path",
-    edits: ofReleases("diary: {}", "{ path: /srv/home/diary }"),
+    title: "backups of releases: only a read-only path",
+    edits: ofReleases("diary: {}", "{ path: /srv/home/diary, readOnly: true }"),
     faults: [
-      "site.yaml:61:15 backups.releases.diary: has no volume with a size, and a `path` is backed up only if it is named; write { volumes: { /srv/home/diary: stopped } }",
+      "site.yaml:61:15 backups.releases.diary: has only paths of the system or that it does not write to, which are backed up only if they are named; write { volumes: { /srv/home/diary: paused } }",
     ],
   },
   {
@@ -259,7 +259,7 @@ export const cases = faultCases("backups", [
       "1Gi, /var/lib/postgresql/data: { size: 1Gi, name: db }",
     ),
     faults: [
-      "site.yaml:61:35 backups.releases.diary.volumes.db: is mounted at /var/lib/postgresql/data, where PostgreSQL keeps its data, and a copy of a running database may not start; write stopped",
+      "site.yaml:61:35 backups.releases.diary.volumes.db: is mounted at /var/lib/postgresql/data, where PostgreSQL keeps its data, and a copy of a running database may not start; write paused",
     ],
   },
   {
@@ -269,7 +269,7 @@ export const cases = faultCases("backups", [
       "1Gi, /var/lib/mysql: { path: /srv/home/db }",
     ),
     faults: [
-      "site.yaml:61:35 backups.releases.diary.volumes./srv/home/db: is mounted at /var/lib/mysql, where MariaDB or MySQL keeps its data, and a copy of a running database may not start; write stopped",
+      "site.yaml:61:35 backups.releases.diary.volumes./srv/home/db: is mounted at /var/lib/mysql, where MariaDB or MySQL keeps its data, and a copy of a running database may not start; write paused",
     ],
   },
   {
@@ -293,10 +293,10 @@ export const cases = faultCases("backups", [
     faults: ["site.yaml:63:41 releases.diary.volumes./data: 1GB is not a size; write 1Gi"],
   },
   {
-    title: "volumes in a backup: a path of a chart",
-    edits: ofReleases("wiki: { volumes: { /data: live, any: none } }"),
+    title: "volumes in a backup: the namespace of a chart's claim",
+    edits: ofReleases("wiki: { volumes: { wiki/data: live, any: none } }"),
     faults: [
-      "site.yaml:61:34 backups.releases.wiki.volumes./data: is a path, but the volumes of a chart go by the names of their claims; rename it to a name from `npx croft kubectl -- get pvc -A`, like data",
+      "site.yaml:61:34 backups.releases.wiki.volumes.wiki/data: has a slash, but the volumes of a chart go by the names of their claims; rename it to a name from `npx croft kubectl -- get pvc -A`, like data",
     ],
   },
   {

@@ -22,9 +22,9 @@ afterAll(() => data.close("book", "album"));
 
 async function expectRestored(host: string): Promise<void> {
   await data.rows(`${host}: before the first backup`);
-  // This reads all files on node1, and restarts the database.
+  // This reads all files on node1.
   await data.must("backup", "--release", "book");
-  const expected = await data.rows(`${host}: after the restart`);
+  const expected = await data.rows(`${host}: after the first backup`);
   await data.must("backup", "--release", "book");
   await data.rows(`${host}: after the last backup`);
   const said = await data.must("restore", "--release", "book", "--yes");

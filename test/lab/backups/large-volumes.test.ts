@@ -77,7 +77,7 @@ test("a node copies its library into its own repository, and then only what is n
   const [one, two] = [await stored("one"), await stored("two")];
   const output = await backUp();
   expect(output).toMatch(progressOf("library"));
-  expect(output).toMatch(/book is backed up; it was stopped for \d+ s\./);
+  expect(output).toMatch(/book is backed up, without a stop; it was paused for [\d.]+ s\./);
   expect(await onTwo(ownBorg("list --short"))).toMatch(/^release@book_library@/m);
   const full = await stored("two");
   expect(full - two).toBeGreaterThan(39);

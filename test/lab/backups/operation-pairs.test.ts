@@ -1,5 +1,5 @@
 /**
- * Pairs of operations on a MariaDB with a local volume, on the site that `init` writes. The test creates this twin, and removes it. Each test continues
+ * Pairs of operations on a MariaDB with a local, `stopped` volume, on the site that `init` writes. The test creates this twin, and removes it. Each test continues
  * where the one before has ended. test/components/lifecycle/pairs.test.ts has many more pairs on a simulated cluster.
  */
 import { readFileSync } from "node:fs";
@@ -31,7 +31,9 @@ function declare({
     page: names.map((name) => ({ name, service: "guestbook", port: 8080 })),
     expose: { port, service: "guestbook", servicePort: 8080 },
   };
-  declareInitSite(stack, { edits: { "releases.book": book } });
+  declareInitSite(stack, {
+    edits: { "releases.book": book, "backups.releases.book": { volumes: { rows: "stopped" } } },
+  });
 }
 
 let site: LabSite;

@@ -1,5 +1,5 @@
 /**
- * A release's backups on another host, and `pulumi up` beside them. Each test continues where the one before has ended. A real
+ * A release's `stopped` backups on another host, and `pulumi up` beside them. Each test continues where the one before has ended. A real
  * database on CephFS is in backups/database-restore. Not proved: NFS, charts.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -25,8 +25,11 @@ beforeAll(async () => {
     document.delete("web");
     document.set("releases", document.createNode(releases));
     document.setIn(["backups", "releases"], {
-      ledger: { before: { ledger: "cat /data/rows | cat >/data/dump" } },
-      slow: {},
+      ledger: {
+        before: { ledger: "cat /data/rows | cat >/data/dump" },
+        volumes: { "ledger-data": "stopped" },
+      },
+      slow: { volumes: { "slow-data": "stopped" } },
     });
   });
 });

@@ -81,7 +81,7 @@ test(
       "storage.objects": { users: ["photos"] },
       "releases.book": guestbook,
       "releases.papers": notes("/srv/home/papers"),
-      "releases.cache": notes("/srv/home/cache"),
+      "releases.cache": notes("/srv/home/cache", { allow: ["no-backup"] }),
       "backups.releases.papers": { volumes: { "/srv/home/papers": "stopped" } },
       ...lookupsOn("nuc"),
     });

@@ -43,7 +43,7 @@ const releases = {
   photos: notes("/srv/photos", onNuc),
   diary: notes("/home/diary", onNuc),
   split: { programs: { front: notes("1Gi", onNuc), back: notes("1Gi", { host: "nas" }) } },
-  cache: notes("/srv/cache", onNuc),
+  cache: notes("/srv/cache", { ...onNuc, allow: ["no-backup"] }),
   away: notes("1Gi", { host: "nas" }),
 };
 const restored = [

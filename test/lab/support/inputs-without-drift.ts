@@ -25,6 +25,7 @@ const node = {
   reservedMiB: "for a warning; the setting is in the row of the kubelet's drop-in",
   authority: "what joining trusts; a host that joined under another one shows in `membership`",
   peers: members,
+  acceptedLosses: "permission in the inventory for a drain; it stands on no machine",
   version:
     "reported by the running kubelet every few seconds; another binary shows in the row of its Artifact",
 };
@@ -341,6 +342,8 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
   },
   "croft:releases:ReleaseData": {
     volumes: edited,
+    mounts: edited,
+    acceptedLosses: "permission in the inventory for a drain; it stands on no machine",
     secrets: edited,
     generated: edited,
     awaited: edited,
@@ -375,6 +378,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     keyId: "stands in one file with the secret key, in which its difference shows",
     secretKey: "on a site with a bucket, in backups/backup-copy",
   },
+  "croft:backups:PathSizes": { paths: edited, places: "where it measures them" },
   "croft:backups:HostBackup": {
     access,
     repository: backups,

@@ -76,7 +76,9 @@ export function executed(log: string): { readonly steps: Step[]; readonly remark
   const said = events.flatMap(({ diagnosticEvent: e }) =>
     e === undefined || e.ephemeral === true || e.severity === "debug" ? [] : [e],
   );
-  return { steps: changes(done), remarks: remarks(said) };
+  // The engine adds its built-in provider for `getResource`, and shows that in neither a preview nor an update.
+  const steps = changes(done).filter(({ kind }) => kind !== "pulumi:providers:pulumi");
+  return { steps, remarks: remarks(said) };
 }
 
 /** A step as one line, so that a failed comparison is readable. */

@@ -49,6 +49,7 @@ function declare(image: string): void {
   const backup = {
     before: { db: "date >/var/lib/mysql/dump" },
     check: { app: confined, db: hasRows },
+    volumes: { "/srv/uploads": "none" },
   };
   const text = stringify({
     site: stack,
@@ -305,7 +306,7 @@ test(
     );
     const { remarks } = await site.previewWithRemarks();
     expect(remarks.map(({ text }) => text)).toContain(
-      "book: app 1.0.0 -> 1.1.0; app, db restart; backed up first",
+      "book: app 1.0.0 -> 1.1.0; app, db restart; backed up first, except /srv/uploads",
     );
   },
 );

@@ -29,7 +29,8 @@ const gate = [
 
 const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string }> = {
   ceph: {
-    bare: `applications/examples backups/database-restore cluster/cluster-outage cluster/dead-host
+    bare: `applications/examples backups/database-restore backups/paused-on-cephfs
+      cluster/cluster-outage cluster/dead-host
       operation/monitoring operation/patch operation/power-off-on operation/status
       operation/stopped-host preview/bulk-deletion preview/drift-ceph preview/drift-core
       preview/preview-matches-up preview/reverted-inventory preview/secret-leaks setup/destroy
@@ -50,11 +51,11 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
   own: {
     preloaded: `applications/application-life applications/chart-life applications/container-fields
       applications/failures applications/hung-applications applications/library-and-jobs
-      backups/bad-days
+      backups/bad-days backups/paused-backups
       backups/large-volumes backups/operation-pairs backups/release-backups builds/builder
       builds/builds builds/dockerfiles cluster/hardening cluster/memory-and-old-state hosts/scripts
       network/isolation network/mesh-migration operation/logs-and-metrics preview/killed-releases
-      preview/plain-previews storage/data-guards
+      preview/plain-previews storage/data-guards storage/data-rules
       storage/local-volumes twin/isolation upgrades/application-upgrades upgrades/postgres-upgrade
       web/access web/foreign-ingress`,
     bare: `applications/compose-migration applications/docker-migration
@@ -64,10 +65,11 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
       recovery/lost-only-host recovery/recovery recovery/running-host recovery/intruder
       setup/first-site setup/fresh-machines setup/maas
       setup/single-node storage/chart-volumes upgrades/debian-upgrade upgrades/released-builds
+      upgrades/released-backups
       upgrades/released-rollback web/routes-and-clients web/ways-in`,
   },
   alone: {
-    preloaded: "operation/ups",
+    preloaded: "applications/scratch-files operation/ups",
     bare: `network/mesh-relay recovery/lost-ceph recovery/storage-hosts
       setup/growth setup/maas-example setup/optiplex setup/pi setup/plain-pulumi setup/towers
       setup/trio storage/local-and-shared storage/two-storage-hosts

@@ -8,11 +8,13 @@ const releases = [...standIns, "components/releases", "components/lifecycle", "c
 
 /** Each file, with the folders for whose changes `--changed` selects it. */
 export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> = {
+  "components/backups/clock": backups,
   "components/backups/copy": restores,
   "components/lifecycle/large-backups": restores,
   "components/lifecycle/operations": operations,
   "components/lifecycle/pairs": operations,
   "components/lifecycle/partial-restores": restores,
+  "components/lifecycle/paused-backups": restores,
   "components/lifecycle/repository-faults": restores,
   "components/lifecycle/restore-faults": restores,
   "components/mesh/mesh-leaver-engine": ["components/mesh", "provider"],

@@ -40,6 +40,8 @@ export interface Switching {
    * @default absent: it has none
    */
   readonly controlPlanes?: readonly HostAccess[];
+  /** The pods that may lose their data in that drain. @default absent: none */
+  readonly acceptedLosses?: readonly Partial<Record<"namespace" | "pod" | "container", string>>[];
   /** The other hosts of Ceph, for one that is declared stopped. */
   readonly storage?: readonly HostAccess[];
 }

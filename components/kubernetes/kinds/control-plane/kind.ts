@@ -14,7 +14,7 @@ import {
 } from "../../live/node/repairing";
 import { settleNode } from "../../live/membership/settling";
 import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
-import { linkBinaries, upgradeControlPlane } from "../../live/upgrade/upgrading";
+import { linkBinaries, upgradeControlPlane, upgradeRefusals } from "../../live/upgrade/upgrading";
 import { Slots } from "../../../../provider/ssh/slots";
 import { gate, mayPause, gateAfterRepair } from "./gate";
 import { liveControlPlane, postponedRenewal, probeControlPlane, serverOf } from "./reading";
@@ -56,6 +56,7 @@ export const kind: Kind<ControlPlaneInputs> = {
 
   refuse: async (reader, declared, live) => [
     ...upgradeFaults(live?.version, declared.version, minorSteps.controlPlane),
+    ...(await upgradeRefusals(reader, declared, live)),
     ...(await joinFaults(reader, declared, "a control plane", live)),
     ...(await encryptionFaults(reader, declared, live)),
   ],

@@ -17,7 +17,7 @@ import {
 } from "../../live/node/repairing";
 import { settleNode } from "../../live/membership/settling";
 import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
-import { linkBinaries, upgradeWorker } from "../../live/upgrade/upgrading";
+import { linkBinaries, upgradeRefusals, upgradeWorker } from "../../live/upgrade/upgrading";
 import { Turns } from "../../live/upgrade/turns";
 import { renewCertificate } from "./renewing";
 import type { WorkerInputs } from "./resource";
@@ -50,6 +50,7 @@ export const kind: Kind<WorkerInputs> = {
 
   refuse: async (reader, declared, live) => [
     ...upgradeFaults(live?.version, declared.version, minorSteps.worker),
+    ...(await upgradeRefusals(reader, declared, live)),
     ...(await joinFaults(reader, declared, "a worker", live)),
   ],
 

@@ -1,5 +1,5 @@
 import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
+import type { Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { backupSeconds, backupConstants } from "../../../backups/live/places";
 import { whileReplacingAddons } from "../addons/addons";
@@ -9,6 +9,7 @@ import { readyControlPlane } from "../membership/members";
 import { awaitNode } from "../node/repairing";
 import { nodeConstants } from "../shell";
 import { stopScriptSeconds } from "../pods/stopping";
+import { drainRefusals } from "../pods/unkept";
 import { Turns } from "./turns";
 
 const script = shellScripts(__dirname, "upgrading.sh", {
@@ -47,6 +48,16 @@ export async function upgradeControlPlane(
   );
   await gate();
   await upgradeKubelet(session, inputs, access, server);
+}
+
+/** Why a node cannot be drained for its upgrade. @param live absent for a new node */
+export async function upgradeRefusals(
+  reader: Reader,
+  { access, version, acceptedLosses }: NodeInputs,
+  live?: NodeInputs,
+): Promise<string[]> {
+  const isUpgraded = live !== undefined && live.version !== version;
+  return isUpgraded ? drainRefusals(reader, [access], acceptedLosses) : [];
 }
 
 const turns = new Turns();

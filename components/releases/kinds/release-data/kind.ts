@@ -1,5 +1,6 @@
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
+import { drainRefusals } from "../../../kubernetes/live/pods/unkept";
 import { sharedStorage } from "../../../volumes/live/folders";
 import { directoryOn, parseLocation } from "../../../volumes/live/local-disk";
 import { recordGenerated, seedRefusals } from "../../data/generated";
@@ -23,6 +24,8 @@ export const kind: Kind<ReleaseDataInputs> = {
   type: "croft:releases:ReleaseData",
   onChange: {
     volumes: "update",
+    mounts: "update",
+    acceptedLosses: "silent",
     secrets: "update",
     generated: "update",
     awaited: "update",
@@ -37,7 +40,7 @@ export const kind: Kind<ReleaseDataInputs> = {
   },
   onlyChecks: true,
   id: () => "releases",
-  internal: ["volumes", "secrets", "generated", "awaited", "localHosts"],
+  internal: ["volumes", "mounts", "secrets", "generated", "awaited", "localHosts"],
   describe: describeData,
 
   read: async (reader, declared) => ({
@@ -49,7 +52,12 @@ export const kind: Kind<ReleaseDataInputs> = {
     const ofOthers = otherReleaseRefusals(declared, live);
     if (ofOthers.length > 0) return ofOthers;
     const ofVolumes = await dataRefusals(reader, declared, live);
-    return [...ofVolumes.map(({ text }) => text), ...(await seedRefusals(reader, declared, live))];
+    const leaving = (live?.workers ?? []).filter(({ host }) => !declared.localHosts.includes(host));
+    return [
+      ...ofVolumes.map(({ text }) => text),
+      ...(await drainRefusals(reader, leaving, declared.acceptedLosses)),
+      ...(await seedRefusals(reader, declared, live)),
+    ];
   },
 
   async warn(reader, declared, live) {

@@ -1,10 +1,15 @@
 import type { HostAccess } from "../../../../provider/access";
 import { kindResource } from "../../../../provider/resource";
+import type { AcceptedLoss } from "../../../kubernetes/live/pods/unkept";
 import type { AwaitedFolder } from "../../data/host-folders";
 import type { DataVolumes, SecretDigests } from "../../data/mounts";
 
 export interface ReleaseDataInputs {
   readonly volumes: DataVolumes;
+  /** The folder behind each mount, also of the containers of charts. An older state lacks it. */
+  readonly mounts: DataVolumes;
+  /** For the pods of a worker that leaves. */
+  readonly acceptedLosses: readonly AcceptedLoss[];
   /** Secret, since the digest of a weak password gives it away. */
   readonly secrets: SecretDigests;
   /** The digests of the generated secrets that data may depend on, by full name. Secret too. */
@@ -13,7 +18,7 @@ export interface ReleaseDataInputs {
   readonly sizes: Readonly<Record<string, string>>;
   /** The namespace of each release, in which its running containers are found. */
   readonly namespaces: Readonly<Record<string, string>>;
-  /** Claims whose data may be left behind, and containers, as "RELEASE/CONTAINER", whose files a new volume may hide. */
+  /** Claims and paths whose data may be left behind, and containers, as "RELEASE/CONTAINER", whose files a new volume may hide. */
   readonly abandoned: readonly string[];
   /** The directory of all claims but the local ones, and the hosts that have it. */
   readonly directory: string;
@@ -21,7 +26,7 @@ export interface ReleaseDataInputs {
   /** Folders that pods wait for, and the workers to check them on. */
   readonly awaited: readonly AwaitedFolder[];
   readonly workers: readonly HostAccess[];
-  /** The workers' names, so that it is a change when one leaves. Empty if the site has no local volume. */
+  /** The workers' names, so that it is a change when one leaves. */
   readonly localHosts: readonly string[];
   /** The stack's name, for advice. */
   readonly stack: string;

@@ -1,4 +1,5 @@
-import type { Kind, Live, Properties, Session } from "../../../../provider/kind";
+import { containsUnknown } from "../../../../provider/grpc/sentinels";
+import type { Kind, Live, Properties, Reader, Session } from "../../../../provider/kind";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import {
   getFrom,
@@ -10,6 +11,7 @@ import { asActivity } from "../../install/activity";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
 import { missingPaths } from "../../live/missing-paths";
+import { repairedWorkloads, unkeptRefusals } from "../../live/unkept-data";
 import { beginUpgrade } from "../../upgrade/begin";
 import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
@@ -24,7 +26,7 @@ import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
 import { lasting, survey, type Surveyed } from "./survey";
-import { hasOtherVersions, isWorkload, withUpgrade } from "../../upgrade/read";
+import { adoptionRefusals, hasOtherVersions, isWorkload, withUpgrade } from "../../upgrade/read";
 
 export const kind: Kind<ReleaseObjectsInputs> = {
   type: "croft:releases:ReleaseObjects",
@@ -72,6 +74,9 @@ export const kind: Kind<ReleaseObjectsInputs> = {
   },
 
   async refuse(reader, { chart, ...declared }, live) {
+    const adoption =
+      live === undefined ? await refusalsIfInstalled(reader, { ...declared, chart }) : [];
+    if (adoption.length > 0) return adoption;
     if (live === undefined && chart) return installationRefusals({ ...declared, chart });
     const unrepairable = Object.entries(live?.differences ?? {})
       .filter(([, text]) => text.startsWith(lasting))
@@ -79,7 +84,11 @@ export const kind: Kind<ReleaseObjectsInputs> = {
         ([object, text]) =>
           `${object} ${text}; if nothing in it is needed, delete it, and Croft recreates it as released`,
       );
-    return [...unrepairable, ...(await emptyPgdataFaults(reader, declared, live?.versions))];
+    return [
+      ...unrepairable,
+      ...(await emptyPgdataFaults(reader, declared, live?.versions)),
+      ...(await unkeptRefusals(reader, declared, repairedWorkloads(live?.differences ?? {}))),
+    ];
   },
 
   async warn(reader, { release, upgrade }, live) {
@@ -100,6 +109,19 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 
   async delete() {},
 };
+
+/** The nodes are asked first, since they mostly have nothing of a new release. */
+async function refusalsIfInstalled(
+  reader: Reader,
+  declared: ReleaseObjectsInputs,
+): Promise<string[]> {
+  if (containsUnknown(declared) || (await unkeptRefusals(reader, declared, undefined)).length === 0)
+    return [];
+  const seen = await readRelease(declared);
+  if ("reasons" in seen) return [];
+  seen.api.close();
+  return seen.newest ? adoptionRefusals(reader, seen.newest, declared) : [];
+}
 
 function liveOf(
   { pending, failed, unready, edits, deployed, surveyed, work, warnings }: Found,

@@ -14,6 +14,7 @@ import {
   type ObjectChange,
   objectChanges,
   postgresWarnings,
+  replacedWorkloads,
 } from "../../charts/changes";
 import { helmBinary } from "../../charts/helm";
 import { hookEventsOf, isCustomResource, nameOf } from "../../charts/objects";
@@ -25,6 +26,7 @@ import { lastDeployed, wasApplied } from "../../kinds/release-objects/record";
 import { getFrom } from "../../../kubernetes/live/api/helm-records";
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
 import { Resources, within } from "../../kinds/release-objects/resources";
+import type { ReleaseInspection } from "../../upgrade/inspect";
 import { differingKeys, leavesOf, sameVersions } from "../../upgrade/versions";
 import { hasClaims, versionsIn } from "../../upgrade/record";
 import { withApi } from "../with-api";
@@ -85,27 +87,30 @@ export async function inspectChart(
   newest: StoredRelease,
   former: ReleaseObjectsInputs,
   given: Declared,
-): Promise<Inspection[]> {
+): Promise<ReleaseInspection[]> {
   // The new one is unknown while its certificate is being renewed.
   const declared = { ...given, kubeconfig: former.kubeconfig };
   const { created, mounted } = declared.chart.covered;
   // Before this input existed, a backup had only the claims that the release created.
   const known = former.chart ? Object.values(former.chart.covered).flat() : created;
   const claims = [...created, ...mounted].filter((one) => !known.includes(one));
-  const questions = [
+  const questions: ((api: KubernetesApi) => Promise<ReleaseInspection>)[] = [
     ...claims.map((claim) => (api: KubernetesApi) => inspectCoverage(api, declared, claim)),
     ...(isChanged(newest, former, declared) && canRender(declared)
       ? [(api: KubernetesApi) => inspectRevision(api, newest, declared)]
       : []),
   ];
-  return Promise.all(
-    questions.map((one) =>
-      ask(declared, one, { details: [] }).catch((error: unknown) => ({
-        details: [],
-        refusals: asRefusal(error),
-      })),
-    ),
+  const isUnrendered = isChanged(newest, former, declared) && !canRender(declared);
+  const inspections = questions.map((question) =>
+    ask(declared, question, { details: [], replaced: "all" }).catch((error: unknown) => ({
+      details: [],
+      refusals: asRefusal(error),
+    })),
   );
+  return [
+    ...(await Promise.all(inspections)),
+    { details: [], replaced: isUnrendered ? "all" : [] },
+  ];
 }
 
 async function inspectCoverage(
@@ -130,7 +135,7 @@ async function inspectRevision(
   api: KubernetesApi,
   newest: StoredRelease,
   declared: Declared,
-): Promise<Inspection> {
+): Promise<ReleaseInspection> {
   const { release, namespace, chart, versions } = declared;
   const base = wasApplied(newest)
     ? newest
@@ -151,7 +156,7 @@ async function inspectRevision(
     hasClaims(base);
   const warnings = [
     ...postgresWarnings(changes),
-    ...dataWarnings(changes, olds, objects, chart.generated),
+    ...dataWarnings(changes, olds, chart.generated),
     ...(isUnnoticedUpgrade
       ? [
           "its images change or are pinned, but its versions stay the same, so no backup is made first.",
@@ -164,6 +169,7 @@ async function inspectRevision(
     details: describeObjectChanges(changes).map((line) => `${release}: ${masked(line, chart)}`),
     warnings: warnings.map((text) => `releases.${release}: ${text}`),
     refusals: mayPass ? [] : refused,
+    replaced: replacedWorkloads(changes),
   };
 }
 

@@ -26,6 +26,16 @@ here() {
 # client was evicted (blocklisted) still shows the filesystem but opens nothing.
 answers() { here rw && within 4 find "$mount" -mindepth 1 -maxdepth 1 -quit; }
 
+# `on_mount_point COMMAND...` runs a command on the folder below the mount. A bind mount of its parent shows it, so nothing is unmounted.
+on_mount_point() {
+  unshare --mount sh -c 'mount --bind "$1" "$2" && folder=$2/$3 && shift 3 && exec "$@" "$folder"' croft \
+    "$(dirname "$mount")" "$(mktemp -d "$work/.parent.XXXXXX")" "${mount##*/}" "$@"
+}
+
+# While nothing can be created below it, the kubelet waits for the mount. Otherwise it would give a pod an empty folder on the host's
+# own disk. A filesystem without attributes cannot be helped.
+is_unguarded() { attributes=$(on_mount_point lsattr -d 2>/dev/null) && case ${attributes%% *} in *i*) false ;; esac; }
+
 read_mount() {
   choose_driver
   digest() { [ ! -f "$2" ] || fact "$2" "$(contents "$1" "$2" | sha256sum | cut -d" " -f1)"; }
@@ -39,6 +49,7 @@ read_mount() {
   digest 0644 "/etc/systemd/system/$WATCHDOG_UNIT"
   fact watchdog "$(systemctl is-enabled "$WATCHDOG_UNIT" 2>/dev/null) $(systemctl is-active "$WATCHDOG_UNIT")"
   if answers; then fact mounted yes; fi
+  if is_unguarded; then fact unguarded yes; fi
   lost_pods | factf lost
   fact fence "$(within 3 fence_stage)"
 }
@@ -91,6 +102,7 @@ apply_mount() {
   # A hung mount would block the mkdir below.
   answers || within 10 umount --lazy --no-canonicalize "$mount" || true
   mkdir -p "$mount"
+  if is_unguarded; then on_mount_point chattr +i; fi
   systemctl daemon-reload
   systemctl enable --quiet "$unit" "$WATCHDOG_UNIT"
   if [ "$fresh" = yes ] || ! answers || ! systemctl --quiet is-active "$unit"; then

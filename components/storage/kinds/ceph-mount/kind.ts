@@ -55,7 +55,8 @@ export function describeFiles(inputs: CephMountInputs, facts: Answer["facts"]): 
   const [own, other] =
     facts["driver"] === "kernel" ? (["kernel", "fuse"] as const) : (["fuse", "kernel"] as const);
   const wrong = wrongFor(own, inputs, facts);
-  if (wrong.length === 0) return settled.mount.files;
+  if (wrong.length === 0)
+    return facts["unguarded"] ? "the mount point is writable while unmounted" : settled.mount.files;
   return wrongFor(other, inputs, facts).length === 0
     ? `made for the driver ${other}`
     : `edited: ${wrong.join(", ")}`;

@@ -21,7 +21,7 @@ export interface CephMountInputs {
   readonly pods: string;
   /** True: mounted at every boot. */
   readonly enabled: boolean;
-  /** "as declared": the unit, keyring and configuration on the host match these inputs. */
+  /** "as declared": the unit, keyring and configuration on the host match these inputs, and the mount point is immutable. */
   readonly files: string;
   /** "as declared": the watchdog's files match, and it is enabled and running. */
   readonly watchdog: string;

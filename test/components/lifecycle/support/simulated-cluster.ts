@@ -33,6 +33,7 @@ export class SimulatedCluster {
   deleted: Record<string, "terminating" | "gone"> = {};
   secrets: object[] = [];
   exitCode = 0;
+  livenessProbe: object | undefined;
   lease: StoredLease | undefined;
   record: object | undefined;
   readonly revisions: SimulatedRevision[] = [];
@@ -104,13 +105,12 @@ export class SimulatedCluster {
     this.scale(spec.replicas ?? this.replicas);
   }
 
-  /** The files of node2 are in a folder of that name, and what a node finds of misplaced data is in the file `inspected`. */
+  /** The files of node2 are in a folder of that name. */
   private exec(line: readonly string[]): string {
     const { root } = this;
     const command = line.slice(line.indexOf("--") + 1).map(quote);
     if (!line.includes("chroot"))
       return `cd ${root}/volumes/web/db/data; exec ${command.join(" ")}`;
-    if (line.some((one) => one.includes("find_misplaced"))) return `cat ${root}/inspected`;
     const moved = `s,${root}/croft-local,${root}/node2,g; s,${root}/backups,${root}/node2/backups,g`;
     return `sed -u '${moved}' | ${command.slice(command.indexOf("'/bin/sh'")).join(" ")}`;
   }
@@ -118,6 +118,7 @@ export class SimulatedCluster {
   private get(what: string): object {
     if (what === "leases") return { items: this.lease ? [this.lease] : [] };
     if (what === "pods") return { items: this.replicas ? [this.pod({ running: {} })] : [] };
+    if (what === "nodes") return { items: [] };
     if (what === "secrets") return { items: this.secrets };
     if (what === "pvc") return { items: this.claims() };
     if (what.startsWith("pod/")) return { status: { phase: "Running" } };
@@ -185,6 +186,7 @@ export class SimulatedCluster {
         {
           name: "db",
           image: this.images.db,
+          ...(this.livenessProbe && { livenessProbe: this.livenessProbe }),
           volumeMounts: [{ name: "db", mountPath: "/var/lib/mysql" }],
         },
       ],
@@ -218,7 +220,7 @@ export class SimulatedCluster {
 
   private pod(state: object) {
     return {
-      metadata: { name: "db-1", labels: { app: "db" } },
+      metadata: { name: "db-1", namespace: "web", uid: "uid-1", labels: { app: "db" } },
       spec: this.podSpec(),
       status: { phase: "Running", containerStatuses: [{ name: "db", ready: true, state }] },
     };

@@ -5,12 +5,13 @@ import { createServer } from "node:http";
 import { text } from "node:stream/consumers";
 import { onTestFinished } from "vitest";
 import {
+  clockScriptPath,
   healScriptPath,
   releaseSettingsPath,
   releasesScriptPath,
 } from "../../../../components/backups/live/places";
 import { planReleaseBackups } from "../../../../components/backups/plan-releases";
-import { healScript } from "../../../../components/backups/render";
+import { clockScript, healScript } from "../../../../components/backups/render";
 import { renderReleaseFiles } from "../../../../components/backups/render-releases";
 import type { Site } from "../../../../inventory/site";
 import type { HostAccess } from "../../../../provider/access";
@@ -38,8 +39,28 @@ const shim = `answer=$({ printf '%s\\0' "$ACTOR" "$(pwd)" "\${0##*/}" "$@"; case
   ${realPath} curl -qsS --noproxy '*' --unix-socket "$host/socket" --data-binary @- http://test/) || exit
 eval "$answer"`;
 
+/** containerd with the one container of the pod. The file `task` has its state, and `pauses` a line for each pause. */
+const ctr = `case $4 in
+  list) echo "TASK PID STATUS"; echo "container-1 1 $(cat "$host/task")" ;;
+  ps) echo "PID INFO" ;;
+  pause) echo PAUSED | tee -a "$host/pauses" >"$host/task" ;;
+  resume) echo RUNNING >"$host/task" ;;
+esac`;
+
+const bundle = {
+  annotations: {
+    "io.kubernetes.cri.sandbox-uid": "uid-1",
+    "io.kubernetes.cri.container-type": "container",
+  },
+};
+
+/** What a node finds outside volumes is in the file `inspected`, as "NAMESPACE POD CONTAINER EMPTY_VOLUME MIB FOLDER". */
+const findUnkept = (root: string) =>
+  `awk -F '\\t' '{ printf "{\\"pod\\": \\"%s\\", \\"problem\\": \\"%s has written %s MiB to %s\\"}\\n", $2, $3, $5, $6 }' ${root}/inspected`;
+
 /** The unit stays in its actor's process group, so the two are killed together. */
-const systemdRun = 'until [ "$1" = /bin/sh ]; do shift; done; "$@" >/dev/null 2>&1 8>&- &';
+const systemdRun =
+  'case $* in *--pipe*) until [ "$1" = -- ]; do shift; done; shift; exec "$@" ;; esac; until [ "$1" = /bin/sh ]; do shift; done; "$@" >/dev/null 2>&1 8>&- &';
 
 /** Shell text that runs the real command. */
 const real = `${realPath} exec "\${0##*/}" "$@"`;
@@ -64,6 +85,7 @@ export class SimulatedHost {
     const commands = {
       ...Object.fromEntries(shims),
       "systemd-run": systemdRun,
+      ctr,
       borgmatic: ":",
       sync: ":",
       curl: "echo ok",
@@ -73,6 +95,8 @@ export class SimulatedHost {
       "borgmatic/passphrase": "word",
       "backups/repository": "",
       "metrics/other.prom": "",
+      "bundles/container-1/config.json": JSON.stringify(bundle),
+      task: "RUNNING\n",
     };
     this.files = new StandInHost(commands, { ...own, inspected: "", ...files });
     this.root = this.files.folder;
@@ -93,6 +117,10 @@ export class SimulatedHost {
   install(site: Site): void {
     const rendered = renderReleaseFiles(planReleaseBackups(site)!, site.backups!.keep);
     rendered[healScriptPath] = healScript;
+    rendered[clockScriptPath] = clockScript;
+    const settings = JSON.parse(rendered[releaseSettingsPath]!) as { scripts: object };
+    settings.scripts = { ...settings.scripts, find_unkept: findUnkept(this.root) };
+    rendered[releaseSettingsPath] = JSON.stringify(settings, undefined, 2);
     for (const path of [releasesScriptPath, releaseSettingsPath])
       rendered[impatient(path)] = impatient(rendered[path]!);
     for (const [path, content] of Object.entries(rendered))

@@ -28,6 +28,8 @@ export interface Declaration {
 }
 
 const stack = "home";
+/** The pause has tests of its own. */
+const stopped = { db: "stopped" } as const;
 const valuesOf = ({ db, migrate }: Images) => ({
   pods: { db: { replicas: 2, programs: { db: { image: db }, migrate: { image: migrate } } } },
 });
@@ -71,7 +73,7 @@ export class SimulatedSite extends SimulatedHost {
         to: { host: "node1", folder: root },
         folders: ["/etc"],
         keep: { daily: 1, weekly: 0, monthly: 0 },
-        releases: [{ name: "page", before, volumes: this.modes(root) }],
+        releases: [{ name: "page", before, volumes: { ...stopped, ...this.modes(root) } }],
       },
     });
   }

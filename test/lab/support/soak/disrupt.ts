@@ -63,10 +63,7 @@ export const disrupt: Record<
   async backup(data, { release }) {
     const before = await podsOf(data, release);
     await data.must("backup", "--release", release);
-    expect(
-      (await podsOf(data, release)).filter((pod) => before.includes(pod)),
-      "pods that were not stopped",
-    ).toEqual([]);
+    expect(await podsOf(data, release), "a backup replaces no pod").toEqual(before);
   },
   drill: async (data, { release }) =>
     expect(await data.must("drill", release)).toContain("the drill has passed"),

@@ -2,6 +2,10 @@ import { gone, row, type Tampering } from "../../tampering";
 import { ceph, everyMount, mount } from "./ceph";
 
 /** Turns the image of the site's web app into a separate pod. */
+/** Runs a command that finds the bare mount point at /mnt/home. */
+const belowMount = (command: string) =>
+  `unshare --mount sh -c 'mount --bind /srv /mnt && ${command}'`;
+
 const holder = {
   spec: {
     nodeName: "node3",
@@ -169,6 +173,17 @@ export const filesystemTamperings: readonly Tampering[] = [
     rows: [row(mount, "storage-home-node3", "mounted")],
     inside: "CephFS",
     proof: { command: "findmnt -no TARGET /srv/home", prints: "/srv/home" },
+  },
+  {
+    title: "a CephFS mount point that can be written to while it is unmounted",
+    host: "node1",
+    command: belowMount("chattr -i /mnt/home"),
+    rows: [row(mount, "storage-home-node1", "files")],
+    inside: "CephFS",
+    proof: {
+      command: `${belowMount("mkdir /mnt/home/volumes")} 2>/dev/null || echo refused`,
+      prints: "refused",
+    },
   },
   {
     title: "CephFS mounted for reading only",
