@@ -153,6 +153,9 @@ export class Stores {
     } finally {
       for (const { process } of writers) process.kill();
     }
+    // The writers outlive their `kubectl`, and would slow the restore down.
+    const selector = "app.kubernetes.io/name in (psql,mysql,sqlite)";
+    await this.site.on("workstation", `kubectl -n stores delete pods -l '${selector}'`);
     const paused = await this.timeOfLastPause();
     await this.croft("restore", "--release", "stores", "--yes");
     for (const { name, times } of writers) {
