@@ -23,14 +23,17 @@ export async function powerOf({ access }: Inputs): Promise<"on" | "off"> {
 }
 
 /** Why the host may not be stopped now. It has to be drained, which takes another control plane. */
-export async function stopFaults(reader: Reader, { access, switching }: Inputs): Promise<string[]> {
+export async function stopFaults(
+  reader: Reader,
+  { access, switching }: Inputs,
+  isOn: boolean,
+): Promise<string[]> {
   const { host } = access;
   const { controlPlanes, acceptedLosses = [] } = switching;
   if (controlPlanes && except(host, controlPlanes).length === 0) return [noOtherControlPlane];
-  return [
-    ...(await downtimeRisks(reader, [host], switching)),
-    ...(await drainRefusals(reader, controlPlanes ? [awake(access)] : [], acceptedLosses)),
-  ];
+  const risks = await downtimeRisks(reader, [host], switching);
+  if (risks.length > 0 || !isOn || controlPlanes === undefined) return risks;
+  return drainRefusals(reader, [awake(access)], acceptedLosses);
 }
 
 /** Drains the host, shuts it down, and cuts its power. */

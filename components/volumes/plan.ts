@@ -74,9 +74,15 @@ export function planVolumes(site: Site): VolumesPlan | undefined {
 
 /** The inputs of LocalVolumes. @returns undefined if there is no local volume, and none to erase */
 export function planLocalVolumes(site: Site) {
+  const declared = site.releases.flatMap(({ namespace, programs = [] }) =>
+    programs
+      .flatMap(({ volumes }) => volumes)
+      .flatMap((volume) => ("claim" in volume ? `${namespace}/${volume.claim}` : [])),
+  );
   const local = localVolumes(site);
   const hosts = Object.fromEntries(local.map((one) => [one.claim, locationOf(one)]));
-  const { erase: erased = [], abandon } = site.volumes ?? {};
+  const { erase = [], abandon } = site.volumes ?? {};
+  const erased = erase.filter((claim) => !declared.includes(claim) && !(claim in hosts));
   if (local.length + erased.length === 0) return undefined;
   return {
     hosts,

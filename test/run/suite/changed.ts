@@ -7,10 +7,11 @@ import { slowIntegrationTests } from "./slow-integration";
 const upgrades = `applications/application-life upgrades/application-upgrades
   applications/chart-life backups/operation-pairs upgrades/postgres-upgrade`;
 const backups = `backups/backup-copy backups/hosts backups/bad-days backups/database-restore
-  backups/large-volumes storage/local-volumes backups/release-backups recovery/intruder`;
+  backups/large-volumes storage/local-volumes backups/release-backups recovery/intruder
+  backups/paused-backups backups/paused-on-cephfs storage/data-rules`;
 const migrations = "applications/compose-migration applications/docker-migration";
 const takeovers = `upgrades/moving-databases upgrades/released-builds upgrades/released-rollback
-  upgrades/released-versions`;
+  upgrades/released-versions upgrades/released-backups`;
 const recovery = `recovery/recovery recovery/lost-only-host recovery/lost-control-plane
   recovery/running-host recovery/intruder recovery/storage-hosts recovery/lost-ceph`;
 const power = "operation/power-off-on operation/stopped-host";
@@ -65,7 +66,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/kubernetes": `preview/drift-cluster cluster/worker-join-leave preview/bulk-deletion
     cluster/cluster-outage cluster/dead-host cluster/lost-cluster-state storage/node-guards
     cluster/certificate-renewal cluster/cluster-options cluster/expired-certificates
-    cluster/hardening upgrades/kubernetes-upgrade kernel/arm64`,
+    cluster/hardening upgrades/kubernetes-upgrade kernel/arm64 applications/scratch-files`,
   "components/lifecycle": `${upgrades} ${backups} storage/soak`,
   "components/loadbalancer": "network/ports network/virtual-ip",
   "components/logs": "operation/logs-and-metrics",
@@ -80,7 +81,8 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/ports": "network/ports",
   "components/power": power,
   "components/registries": "applications/container-fields",
-  "components/releases": `${upgrades} storage/data-guards applications/home-assistant
+  "components/releases": `storage/data-rules
+    ${upgrades} storage/data-guards applications/home-assistant
     applications/hung-applications applications/image-releases applications/library-and-jobs
     applications/parallel-releases setup/single-node applications/slow-images preview/killed-releases
     applications/failures`,

@@ -83,7 +83,7 @@ export const kind: Kind<MachineInputs> = {
 
   /** Checked before any change, so that a wrong host is never modified. */
   async refuse(reader, declared, live) {
-    if (declared.power === "off") return stopFaults(reader, declared);
+    if (declared.power === "off") return stopFaults(reader, declared, live?.power === "on");
     // It cannot be queried before it is on.
     if (live?.power === "off") return [];
     const began = Date.now() / 1000;
