@@ -74,7 +74,7 @@ test.each([
 });
 
 test("a path that the hosts' backups exclude is not covered", () => {
-  const backups = { folders: ["/"] };
+  const backups = { folders: ["/"], releases: {} };
   expect(uncoveredWarnings(siteWith({}, backups))).toEqual([]);
   const site = siteWith({}, { ...backups, exclude: ["/srv/home"] });
   const advice = expect.stringContaining("Add `app: {}` to `backups.releases`");
