@@ -86,7 +86,7 @@ const schema = z
       .optional()
       .describe(
         "Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](data-safety.md#a-volume-that-would-be-left-behind), " +
-          "even though it then starts empty. Their data stay on disk. `NAMESPACE/POD` gives up a pod's " +
+          "even though it then starts empty. Their data stay on disk. `NAMESPACE/POD.UID`, as its refusal prints it, gives up a pod's " +
           "[data outside its volumes](data-safety.md#data-outside-volumes), and `RELEASE/CONTAINER` those that a new volume hides.",
       )
       .meta({ examples: [["wiki/db-var-lib-mysql"]] }),

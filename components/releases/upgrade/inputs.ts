@@ -52,7 +52,7 @@ export interface UpgradePlan {
   readonly unsaved?: readonly string[];
   /** For the check of data outside volumes. @default absent: the release allows their loss */
   readonly unkept?: {
-    /** The names of the pods that may lose them. */
+    /** The pods that may lose them, as in `volumes.abandon`. */
     readonly abandoned: readonly string[];
     readonly covered: NonNullable<UnkeptSearch["covered"]>;
   };

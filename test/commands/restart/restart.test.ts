@@ -64,7 +64,13 @@ test("it does not start a release on half-written data", async () =>
   }));
 
 test("it replaces no pod that has data outside its volumes", async () => {
-  const finding = { namespace: "web", pod: "page-1", container: "app", problem: "app has files" };
+  const finding = {
+    namespace: "web",
+    pod: "page-1",
+    uid: "1a2b3c4d",
+    container: "app",
+    problem: "app has files",
+  };
   expect(await restarting({ restart: true }, JSON.stringify(finding))).toMatchObject({
     result: expect.stringMatching(
       /^Nothing was stopped, since the pod web\/page-1 would be replaced/,

@@ -76,7 +76,7 @@ const killed = (days: number) => {
 };
 
 const unkept = {
-  ...{ namespace: "wiki", pod: "wiki-1", container: "wiki" },
+  ...{ namespace: "wiki", pod: "wiki-1", uid: "1a2b3c4d", container: "wiki" },
   problem:
     "wiki has written 42 MiB to /var/lib/my sql, which is not a volume, while its volume /data is empty",
 };

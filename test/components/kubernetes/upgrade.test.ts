@@ -75,14 +75,25 @@ test("a worker that was off for long may skip minor versions, a control plane ma
 });
 
 test("no node is upgraded while a pod there has data outside its volumes, unless their loss is accepted", async () => {
-  const finding = { namespace: "web", pod: "db-0", container: "db", problem: "db has files" };
+  const finding = {
+    namespace: "web",
+    pod: "db-0",
+    uid: "1a2b3c4d-5e",
+    container: "db",
+    problem: "db has files",
+  };
   const session = new FakeSession({ node3: { stdout: JSON.stringify(finding) } });
   const live = { ...nodeInputs, version: "v1.36.1" };
   expect(await worker.refuse!(session, nodeInputs, live)).toEqual([
     expect.stringMatching(/^the pod web\/db-0 would be replaced, and lose data: db has files\./),
   ]);
-  const accepting = { ...nodeInputs, acceptedLosses: [{ namespace: "web", pod: "db-0" }] };
+  const accepting = { ...nodeInputs, acceptedLosses: [{ namespace: "web", pod: "db-0.1a2b3c4d" }] };
   expect(await worker.refuse!(session, accepting, live)).toEqual([]);
+  // A StatefulSet's next pod has the same name.
+  const stdout = JSON.stringify({ ...finding, uid: "9f8e7d6c-5b" });
+  expect(await worker.refuse!(new FakeSession({ node3: { stdout } }), accepting, live)).toEqual([
+    expect.stringContaining("add web/db-0.9f8e7d6c to `volumes.abandon`"),
+  ]);
   expect(await worker.refuse!(session, nodeInputs, nodeInputs)).toEqual([]);
 });
 

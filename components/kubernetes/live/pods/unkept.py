@@ -185,7 +185,7 @@ def inspect(bundle: Path, request: Any, mount_table: str) -> dict[str, str] | No
     empty = empty_volume(configuration)
     problem = f"{container} {text}" + (f", while its volume {empty} is empty" if empty else "")
     printable = "".join(character if character.isprintable() else "?" for character in problem)
-    return {"namespace": namespace, "pod": pod, "container": container, "problem": printable}
+    return {"namespace": namespace, "pod": pod, "uid": uid, "container": container, "problem": printable}
 
 
 def main() -> None:

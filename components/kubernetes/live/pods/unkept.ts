@@ -10,6 +10,7 @@ import { rows } from "../../../../provider/text";
 export interface UnkeptData {
   readonly namespace: string;
   readonly pod: string;
+  readonly uid: string;
   readonly container: string;
   /** "db has the database /data/notes.db, which is not in a volume" */
   readonly problem: string;
@@ -22,8 +23,11 @@ export interface UnkeptSearch {
   readonly covered?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The containers whose data may be lost. An absent field stands for all. */
-export type AcceptedLoss = Partial<Omit<UnkeptData, "problem">>;
+/** The containers whose data may be lost. An absent field stands for all, and `pod` is an `instanceOf`. */
+export type AcceptedLoss = Partial<Pick<UnkeptData, "namespace" | "pod" | "container">>;
+
+/** With a part of its UID, since the next pod of a StatefulSet has the same name. */
+const instanceOf = ({ pod, uid }: UnkeptData) => `${pod}.${uid.slice(0, 8)}`;
 
 /** Shell text that prints the findings of the JSON in `$request`. A new node has no containers, and may have no Python. */
 export const findUnkeptScript = `[ ! -d /run/containerd/io.containerd.runtime.v2.task/k8s.io ] ||
@@ -43,7 +47,7 @@ export function parseUnkept(stdout: string, accepted: readonly AcceptedLoss[]): 
     );
   return rows(stdout)
     .map((row) => JSON.parse(row) as UnkeptData)
-    .filter((finding) => !isAccepted(finding));
+    .filter((finding) => !isAccepted({ ...finding, pod: instanceOf(finding) }));
 }
 
 /** Asks the nodes that are on. */
@@ -74,7 +78,7 @@ export function allowedLosses({ releases }: Site): AcceptedLoss[] {
     });
 }
 
-/** Those, and the pods in `volumes.abandon`. A pod's successor has another name, so a line that is left over accepts nothing. */
+/** Those, and the pods in `volumes.abandon`. A line that is left over accepts nothing of a pod's successor. */
 export const acceptedLosses = (site: Site): AcceptedLoss[] => [
   ...allowedLosses(site),
   ...(site.volumes?.abandon ?? [])
@@ -86,9 +90,9 @@ export const acceptedLosses = (site: Site): AcceptedLoss[] => [
 export const keepingAdvice =
   "To keep them, give the container a volume at that folder (a chart has a value for that), and `npx croft preview` prints how to copy them.";
 
-export const describeRefusal = ({ namespace, pod, problem }: UnkeptData): string =>
-  `the pod ${namespace}/${pod} would be replaced, and lose data: ${problem}. ${keepingAdvice} To accept their loss, add ` +
-  `${namespace}/${pod} to \`volumes.abandon\`; if they are never worth keeping, give its release \`allow: [writes-outside-volumes]\``;
+export const describeRefusal = (finding: UnkeptData): string =>
+  `the pod ${finding.namespace}/${finding.pod} would be replaced, and lose data: ${finding.problem}. ${keepingAdvice} To accept their loss, add ` +
+  `${finding.namespace}/${instanceOf(finding)} to \`volumes.abandon\`; if they are never worth keeping, give its release \`allow: [writes-outside-volumes]\``;
 
 /** Why these nodes may not be drained, restarted or switched off. */
 export const drainRefusals = async (...search: Parameters<typeof findUnkept>): Promise<string[]> =>
