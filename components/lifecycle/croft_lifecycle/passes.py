@@ -65,8 +65,11 @@ class Passes:
         return self.archives.part_name(part.key, self.time) if part.key else self.main_name
 
     def describe(self, part: Part) -> str:
-        """For components/backups/live/archive-comment.ts. To a restore, `paused` is the same as `stopped`."""
-        mode = "stopped" if part.needs_quiescing else "live"
+        """For components/backups/live/archive-comment.ts. To a restore, `paused` is the same as `stopped`.
+
+        It replaces such a volume whole, which must not happen to one with folders that the backup has left out.
+        """
+        mode = "stopped" if part.needs_quiescing and not part.excluded else "live"
         return (
             f"part {quote(part.volumes[0])} {mode} {part.repository.host} {self.name_of(part)} {quote(part.paths[0])}"
         )

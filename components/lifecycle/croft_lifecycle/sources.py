@@ -7,6 +7,7 @@ folder of links. Every other volume is a part of its own, and so is one whose `d
 from __future__ import annotations
 
 import hashlib
+import json
 import sys
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -22,6 +23,9 @@ STAGING = f"{LOCAL_DIRECTORY}/.backup"
 
 # A host that was off makes up for its night while it boots. This is how long systemd waits for a disk.
 MOUNT_SECONDS = 90
+
+# For a walk over all files of a library on a slow disk.
+SEARCH_SECONDS = 3600
 
 
 def remove_staging(runner: Runner) -> None:
@@ -146,8 +150,14 @@ class Sources:
                 raise Failure(f"{node} has no folder {path}")
             return None
         others = [other for other in self.settings.writable_paths.get(node, []) if other != path]
-        part = self.resolved_part(key, path, path, repository, declared.mode != "live", others)
+        if self.modes[path] == "live" and path not in self.declared.modes and self.has_database(path, node):
+            self.modes[path] = "paused"
+        part = self.resolved_part(key, path, path, repository, self.modes[path] != "live", others)
         return replace(part, excluded=[part.paths[0] + folder[len(path) :] for folder in declared.excluded])
+
+    def has_database(self, path: str, node: str) -> bool:
+        request = json.dumps({"databaseIn": path, "excluded": self.declared.paths[path].excluded})
+        return bool(self.readers.script(node, self.settings.scripts["find_unkept"], request, SEARCH_SECONDS).strip())
 
     def resolved_part(
         self, key: str, volume: str, folder: str, repository: Repository, needs_quiescing: bool, writable: list[str]

@@ -1,6 +1,9 @@
-/** A new volume must not take the place of files that the running container has written. */
+/** A new volume must not take the place of files that a container has written. */
 import type { Reader } from "../../../provider/kind";
-import { quote, shellScripts } from "../../../provider/shell-file";
+import { quote } from "../../../provider/shell-file";
+import { RemoteError } from "../../../provider/ssh/errors";
+import { rows } from "../../../provider/text";
+import { hiddenFilesProbe } from "../../kubernetes/live/pods/unkept";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { copyCommand, type DataHosts, folderOf, type HostFolder, importFrom } from "./copy-advice";
 import {
@@ -11,8 +14,6 @@ import {
   type StoredMount,
   storedMounts,
 } from "./mounts";
-
-const FIND_HIDDEN = shellScripts(__dirname, "../live/written.sh")("find_hidden");
 
 type Declared = DataHosts & Pick<ReleaseDataInputs, "namespaces">;
 
@@ -37,16 +38,13 @@ export async function hiddenFilesFault(
   declared: Declared,
 ): Promise<string | undefined> {
   const { release, container, mountPath } = mount;
-  const vars = {
-    namespace: declared.namespaces[release]!,
-    container: container!,
-    mount_path: mountPath,
-  };
+  const probe = hiddenFilesProbe(declared.namespaces[release]!, container!, mountPath);
   const answers = declared.workers
     .filter(({ offline }) => offline !== true)
     .map(async (access) => {
-      const { stdout } = await reader.probe(access, { text: FIND_HIDDEN, vars });
-      return { access, folder: stdout.trim() };
+      const { code, stdout, stderr } = await reader.probe(access, probe);
+      if (code !== 0) throw new RemoteError(access.host, code, stderr);
+      return { access, folder: rows(stdout)[0] ?? "" };
     });
   const found = (await Promise.all(answers)).find(({ folder }) => folder !== "");
   if (found === undefined) return undefined;

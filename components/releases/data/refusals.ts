@@ -17,7 +17,7 @@ import {
 } from "./mounts";
 import { arrivalFault, arrivals, departureFaults, type Refusal } from "./relocations";
 
-const FIND_FILES = shellScripts(__dirname, "../live/written.sh")("find_files");
+const FIND_FILES = shellScripts(__dirname, "../live/has-files.sh")("find_files");
 
 /** The inputs of ReleaseData that a command knows without Pulumi. */
 export type DataPlaces = Omit<ReleaseDataInputs, "secrets" | "generated">;

@@ -37,7 +37,7 @@ spec:
       containers:
         - name: notes
           image: ${labImage("flannel")}
-          command: [sh, -c, "trap exit TERM; sleep infinity & wait"]
+          command: [sh, -c, "[ ! -e /data/crash ] || exit 1; trap exit TERM; sleep infinity & wait"]
           env:
             - { name: VERSION, value: "{{ .Chart.Version }}" }
             {{- with .Values.pgdata }}
@@ -176,8 +176,19 @@ test("an abandoned pod loses its files, and the line that is left over protects 
 test("a chart's upgrade does not erase its emptyDir", async () => {
   writeChart("1.1.0");
   expect(await refusal()).toMatch(/the pod notes\/\S+ would be replaced.* 25 MiB to \/data\/pages/);
+
+  // Nor that of a container that keeps crashing.
+  await inPod("notes", "touch /data/crash; kill 1 || :").catch(() => undefined);
+  const restarts = "kubectl -n notes get pods -o jsonpath={..restartCount}";
+  await expect
+    .poll(() => site.on("workstation", restarts).then(Number), { timeout: 120_000 })
+    .toBeGreaterThan(1);
+  expect(await refusal()).toMatch(/the pod notes\/\S+ would be replaced.* 25 MiB to \/data\/pages/);
+
   edit({ "releases.notes.values": { persistence: true, pgdata: "/data/pages" } });
   await follow(await refusal());
+  for (const host of ["one", "two"])
+    await site.on(host, "rm -f /srv/croft-local/notes/notes/data/crash");
   await site.up();
   await expectNotes();
   expect(await problemsOfPods()).toEqual([]);
@@ -243,6 +254,20 @@ test("a large path is refused until it has a mode, and one that has grown is not
   await site.up();
   await site.on("two", "rm /srv/vault/film");
   expect(await site.preview()).toEqual([]);
+});
+
+test("a path that several releases write is copied live, until it has a database", async () => {
+  edit({
+    "releases.scanner": { ...withVolumes({ "/out": { path: "/srv/papers" } }), host: "one" },
+  });
+  await site.up();
+  await inPod("scanner", "echo scan >/out/letter.pdf; echo pictures >/out/Thumbs.db");
+  expect(await must("backup", "--release", "papers")).not.toContain("paused");
+  const expectIndex = await fill("scanner", "/out/index/scans.sqlite", 1);
+  expect(await must("backup", "--release", "papers")).toContain("paused");
+  await inPod("scanner", "echo damaged >/out/index/scans.sqlite");
+  await must("restore", "--release", "papers", "/srv/papers", "--yes");
+  await expectIndex();
 });
 
 test("a line of `erase` that names a declared volume is a fault", async () => {

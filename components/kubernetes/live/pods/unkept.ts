@@ -38,6 +38,16 @@ export const unkeptProbe = (search: UnkeptSearch = {}): Script => ({
   vars: { request: JSON.stringify(search) },
 });
 
+/** Prints a line for each container of this name whose files a new volume at `hiddenAt` would hide: their folder on the node. */
+export const hiddenFilesProbe = (
+  namespace: string,
+  container: string,
+  hiddenAt: string,
+): Script => ({
+  text: findUnkeptScript,
+  vars: { request: JSON.stringify({ namespaces: [namespace], container, hiddenAt }) },
+});
+
 export function parseUnkept(stdout: string, accepted: readonly AcceptedLoss[]): UnkeptData[] {
   const isAccepted = (finding: UnkeptData) =>
     accepted.some((loss) =>
