@@ -6,7 +6,7 @@ import { sharedStorage } from "../../volumes/live/folders";
 import { type Volume, volumesOf } from "../../volumes/model";
 import type { ChartContainer } from "../charts/rendering";
 import type { Release } from "../schema";
-import { dataMountOf, majorOf } from "../upgrade/postgres/layout";
+import { dataMountOf, majorOf, presumedMajor } from "../upgrade/postgres/layout";
 import {
   claimMounts,
   containerKey,
@@ -77,7 +77,7 @@ function chartMounts(
       : { claim: `${namespace}/${claim}`, host: foreignStorage };
     result[mountPath] = { ...source, ...(subPath && { subPath }) };
   }
-  const major = majorOf(image);
+  const major = majorOf(image) ?? presumedMajor(image, mounts);
   if (major === undefined && pgdata === undefined) return result;
   const found = dataMountOf(major ?? Infinity, { PGDATA: pgdata }, mounts);
   const source = found?.folder === undefined ? undefined : result[found.mount.mountPath];

@@ -14,6 +14,18 @@ export function majorOf(image: ImageReference | string | undefined): number | un
 const home = "/var/lib/postgresql";
 const usualVolumes = [`${home}/data`, home];
 
+/** For an image of another name, such as a mirror's, that has a volume where PostgreSQL's have one. */
+export function presumedMajor(
+  image: string,
+  mounts: readonly { readonly mountPath: string }[],
+): number | undefined {
+  const isMounted = (major: number) =>
+    mounts.some(({ mountPath }) => mountPath === volumeOf(major));
+  // All versions before 18 have the same layout.
+  if (isMounted(17)) return 17;
+  return isMounted(18) ? majorOf(`postgres:${parseImage(image)?.tag}`) : undefined;
+}
+
 /** The folder of a volume that converted data get, as in the images since 18. */
 export const folderOf = (major: number) => `${major}/docker`;
 
