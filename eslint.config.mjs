@@ -181,6 +181,8 @@ const layerOrder = importRule((...modules) => {
   const [own, other] = [from, to].map(
     (path) => within(path, "lifecycle/data") ?? path.split("/")[0],
   );
+  // Each module there belongs to the layer whose stored data it reads.
+  if ([own, other].includes("migrations")) return undefined;
   const unknown = [own, other].find((name) => !layers.includes(name));
   if (unknown !== undefined)
     return `components/${unknown} has no place in the order of layers; add it to eslint.config.mjs`;

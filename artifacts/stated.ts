@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { defaults } from "../components/kubernetes/schema";
-import { expandDefaults } from "../inventory/default-flags";
+import type { Kubernetes } from "../components/kubernetes/schema";
+import { hasStartPage } from "../components/web/schema";
 import { type ImageReference, parseImage } from "../inventory/image-reference";
 import { inventoryData } from "../inventory/parse";
 import { inventoryOf, stacksOf } from "../inventory/project";
@@ -141,20 +141,26 @@ export function inventoriesOf(project: string): { stack: string; inventory: unkn
 
 /** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */
 export function statedIn(inventory: unknown): Stating {
-  const expanded = expandDefaults(inventory).value ?? {};
-  const { kubernetes, storage, monitoring, web } = expanded as Partial<Stating>;
+  const { kubernetes, storage, monitoring, web } = (inventory ?? {}) as Partial<Stating>;
   const { dnsProvider } = (web ?? {}) as { dnsProvider?: unknown };
   const programs = containersIn(inventory);
   return {
-    ...(typeof kubernetes?.version === "string"
-      ? { kubernetes: { ...kubernetes, containerd: kubernetes.containerd ?? defaults.containerd } }
-      : {}),
+    ...(typeof kubernetes?.version === "string" ? { kubernetes: statedCluster(kubernetes) } : {}),
     ...(typeof storage?.version === "string" ? { storage } : {}),
     ...(monitoring?.logs ? { monitoring } : {}),
-    ...(web?.startPage ? { web } : {}),
+    ...(web && hasStartPage(web) ? { web: { ...web, startPage: true } } : {}),
     ...(typeof dnsProvider === "string" ? { dnsProvider } : {}),
     ...(programs.length > 0 ? { releases: [{ programs }] } : {}),
   };
+}
+
+/** Without a version of containerd, which is a fault, it gets the pinned one. */
+function statedCluster({
+  networkPolicies = true,
+  containerd = versions.containerd,
+  ...others
+}: Kubernetes): Kubernetes {
+  return { ...others, containerd, ...(networkPolicies && { networkPolicies }) };
 }
 
 function containersIn(inventory: unknown): StatedContainer[] {

@@ -22,6 +22,7 @@ export const environmentVariables = {
   CROFT_CACHE:
     "Folder for the binaries and images of the [lab](lab.md) and the tests. The default is `~/.cache/croft`.",
   CROFT_LAB_DEBIAN: "`trixie` gives new lab hosts Debian 13 instead of Debian 12.",
+  CROFT_LAB_PODS_ONLINE: "`true` lets the pods of a twin connect to the internet.",
 };
 
 const table = (head: string, rows: Readonly<Record<string, string>>) =>

@@ -38,15 +38,13 @@ export function parseStackLine<const Its extends Options>(line: readonly string[
   const { values, positionals } = parseLine<Its>(line, { ...others, stack: { type: "string" } });
   const { stack = defaultStack({ project: projectFolder(process.cwd()), env: process.env }) } =
     values as { readonly stack?: string };
-  if (!stack) throw new UsageError(missingStack());
+  if (!stack) throw new UsageError(missingStack);
   return { stack, values, positionals };
 }
 
 /** The stack that is meant without `--stack`: the selected one, or the project's only one. */
 export function defaultStack(workspace: Workspace): string | undefined {
   const { project, env } = workspace;
-  // npm has consumed a `--stack`, which may have named another one.
-  if (env["npm_config_stack"] !== undefined) return undefined;
   const stacks = stacksOf(project);
   const name = env["PULUMI_STACK"] || (stacks.length === 1 ? stacks[0] : selectedStack(workspace));
   // Pulumi may qualify it with an organisation and the project.
@@ -78,9 +76,5 @@ function refuseOptions(args: string[], options: Options): void {
   }
 }
 
-/** The message for a missing `--stack`. `npm run` consumes an option before `--`, and turns it into a variable. */
-export function missingStack(env: NodeJS.ProcessEnv = process.env): string {
-  return env["npm_config_stack"] === undefined
-    ? "--stack is missing; write it like --stack home, or run `pulumi stack select home`"
-    : "--stack is missing; it goes after `--`, so that npm passes it on";
-}
+export const missingStack =
+  "--stack is missing; write it like --stack home, or run `pulumi stack select home`";

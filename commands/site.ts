@@ -5,8 +5,8 @@ import { withRenderedCharts } from "../components/releases";
 import { duration } from "../components/units";
 import { loadSite, type SiteFiles, textsOf } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
-import { examine, readSite } from "../inventory/read";
-import type { Site } from "../inventory/site";
+import { examine, readHosts, readSite } from "../inventory/read";
+import type { Host, Site } from "../inventory/site";
 import { siteWithoutHostKeys } from "../inventory/without-host-keys";
 import { accessOf } from "../provider/access";
 import type { Session } from "../provider/kind";
@@ -43,6 +43,10 @@ export const unpreparedSite = (stack: string, context: CommandContext): Site =>
   siteWithoutHostKeys(
     examine(layers, { ...textsOf(filesOf(stack, context)), chartAt: () => "chart" }),
   );
+
+/** Only its hosts, which every version of Croft declares alike. */
+export const hostsOfStack = (stack: string, context: CommandContext): Host[] =>
+  readHosts(layers, textsOf(filesOf(stack, context)));
 
 type SiteWork<Args> = (args: Args, context: CommandContext & SiteContext) => Promise<boolean>;
 

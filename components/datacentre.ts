@@ -23,6 +23,7 @@ import { NetworkPolicies } from "./network-policies/network-policies";
 import { NfsShare } from "./nfs/nfs-share";
 import type { DatacentreOutputs } from "./outputs";
 import { AppliedRecord } from "./partial-runs/applied-record";
+import { loginFaults } from "./ports/logins";
 import { Ports } from "./ports/ports";
 import { type ComponentFault, refuse } from "./refuse";
 import type { ChartFiles } from "./releases/charts/files";
@@ -86,6 +87,7 @@ export class Datacentre extends pulumi.ComponentResource {
       ...renderingFaults(site, artifacts),
       ...secretFaults(site, secrets),
       ...connectorFaults(site),
+      ...loginFaults(site),
     ]);
     const record = new AppliedRecord(site);
     const effects = new EffectWarnings(site);

@@ -118,7 +118,7 @@ function publicUrls(site: Site): (readonly [string, Opening])[] {
       ...app,
       purpose: `releases.${app.release}`,
     })),
-    ...(web.outside?.pages ?? []).map((app) => ({ ...app, purpose: `web.pages.${app.name}` })),
+    ...web.outside.pages.map((app) => ({ ...app, purpose: `web.pages.${app.name}` })),
   ];
   return routes
     .filter(({ from }) => from === "internet")
@@ -128,21 +128,4 @@ function publicUrls(site: Site): (readonly [string, Opening])[] {
         (path) => [urlOf({ ...route, path }), { purpose, login: false }] as const,
       ),
     ]);
-}
-
-/** The one warning for a site whose owner has not decided on `firewall`. It names the other protections that `init` writes too. */
-export function unprotectedWarnings({ firewall, kubernetes, web }: Site): string[] {
-  if (firewall !== undefined || kubernetes === undefined) return [];
-  const others = Object.entries({
-    "kubernetes.networkPolicies": kubernetes.networkPolicies,
-    "kubernetes.chartPolicies": kubernetes.chartPolicies,
-    "kubernetes.kubeletConfig.seccompDefault": kubernetes.kubeletConfig?.["seccompDefault"],
-    ...(web && { "web.chartLogins": web.chartLogins }),
-  }).flatMap(([setting, isOn]) => (isOn ? [] : `\`${setting}\``));
-  return [
-    "any machine at home can reach the pods directly, without a login; add `firewall: true` to the inventory, or `firewall: false` to accept this." +
-      (others.length > 0
-        ? ` "Protecting an existing site" in docs/security.md also explains ${others.join(", ")}.`
-        : ""),
-  ];
 }

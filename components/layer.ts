@@ -27,6 +27,10 @@ export interface Preparation {
   readonly privatePorts?: readonly number[];
   /** Ports outside the cluster that `firewall` keeps this host's pods from connecting to. */
   readonly closedToPods?: readonly number[];
+  /** TCP ports of single hosts that `firewall` keeps this host's pods from connecting to. */
+  readonly endpointsClosedToPods?: readonly { readonly address: string; readonly port: number }[];
+  /** Its TCP ports that `firewall` closes to all but the cluster's nodes and pods, and so to the rest of the mesh too. */
+  readonly clusterOnlyPorts?: readonly number[];
   /** Network interfaces from which the firewall accepts everything else. */
   readonly trustedInterfaces?: readonly string[];
   /** Units that write packet filter rules of their own, and are restarted if the firewall's were flushed. */

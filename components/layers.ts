@@ -20,6 +20,7 @@ import { prepareNetworkPolicies } from "./network-policies/prepare";
 import { networkPoliciesValidation } from "./network-policies/validate";
 import { prepareNfs } from "./nfs/prepare";
 import { nfsValidation } from "./nfs/validate";
+import { prepareLogins } from "./ports/logins";
 import { portsValidation } from "./ports/validate";
 import { registriesValidation } from "./registries/validate";
 import { releasesValidation } from "./releases/validate";
@@ -52,6 +53,7 @@ export const layers: readonly Layer[] = [
   releasesValidation,
   { ...buildsValidation, preparation: prepareBuilds },
   portsValidation,
+  { preparation: prepareLogins },
   { ...webValidation, preparation: prepareWeb },
   { ...networkPoliciesValidation, preparation: prepareNetworkPolicies },
   { ...monitoringValidation, preparation: prepareMonitoring },

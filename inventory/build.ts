@@ -13,7 +13,7 @@ import { sortedEntries } from "./sorted-entries";
 export function siteOf(inventory: Inventory, draft: Draft): Site {
   return withAllReleases({
     name: inventory.site,
-    hosts: draft.hosts.map((host) => hostOf(host, draft.hosts)),
+    hosts: hostsOf(draft),
     peers: sortedEntries(inventory.peers).map(([name, peer]) => ({
       name,
       meshAddress: canonical(peer.mesh),
@@ -27,7 +27,7 @@ export function siteOf(inventory: Inventory, draft: Draft): Site {
         ...(exporter === undefined ? {} : { exporter }),
       })),
     }),
-    ...(inventory.firewall !== undefined && { firewall: inventory.firewall }),
+    ...(inventory.firewall !== false && { firewall: true }),
     ...sectionFacts(sections, inventory),
     artifacts: {
       lock: inventory.artifacts?.lock ?? defaults.lock,
@@ -36,6 +36,8 @@ export function siteOf(inventory: Inventory, draft: Draft): Site {
     timeServers: inventory.timeServers ?? [...defaults.timeServers],
   });
 }
+
+export const hostsOf = ({ hosts }: Draft): Host[] => hosts.map((host) => hostOf(host, hosts));
 
 function hostOf(host: DraftHost, all: readonly DraftHost[]): Host {
   const jump = all.find(({ name }) => name === host.jump);

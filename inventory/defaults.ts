@@ -12,3 +12,6 @@ export const defaults = {
     "3.debian.pool.ntp.org",
   ],
 } as const;
+
+/** The value of `defaults`, which names the inventory's format. Another default for any field needs another year. */
+export const defaultsYear = 2027;

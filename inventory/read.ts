@@ -1,7 +1,6 @@
 import { withDefaultHost } from "../components/releases/schema/default-host";
 import { withValuesFiles } from "../components/releases/schema/values-files";
-import { siteOf } from "./build";
-import { expandDefaults } from "./default-flags";
+import { hostsOf, siteOf } from "./build";
 import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
@@ -12,7 +11,7 @@ import { isFromOverlay, overlaid } from "./overlay";
 import { parseYaml } from "./parse";
 import { schemaFindings } from "./schema-findings";
 import { inventory as schema } from "./schema/inventory";
-import type { Site } from "./site";
+import type { Host, Site } from "./site";
 import { locate, type Source, type SourceText } from "./source";
 import { overlaidAsTwin } from "./twin/overlay";
 import { crossFindings } from "./validate/all";
@@ -46,6 +45,14 @@ export function readSite(
   return siteOf(schema.parse(source.value), draft);
 }
 
+/** The hosts of an inventory whose other sections may be in another format. @throws InventoryError with the faults of the hosts */
+export function readHosts(layers: readonly LayerValidation[], texts: Texts): Host[] {
+  const { draft, faults } = examine(layers, texts);
+  const ofHosts = faults.filter(({ path }) => /^(hosts|classes)\b/.test(path));
+  if (ofHosts.length > 0) throw new InventoryError(ofHosts);
+  return hostsOf(draft);
+}
+
 /** The result of validating an inventory. */
 export interface Examination {
   readonly source: Source;
@@ -61,7 +68,7 @@ export interface Examination {
 export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
   const { source: written, faults: unreadable, twin } = sourceOf(texts);
   const { source, faults: ofValues } = withValuesFiles(
-    { ...written, value: withDefaultHost(expandDefaults(written.value).value) },
+    { ...written, value: withDefaultHost(written.value) },
     texts.textAt ?? (() => ""),
   );
   const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];

@@ -10,6 +10,10 @@ import { hostGroups, misplacedSections, unknownKey } from "./unknown-keys";
 
 const missing = "is missing";
 
+const upgradeStep =
+  '. If a site runs with this inventory, first follow "An inventory without `defaults`" in Croft\'s CHANGELOG.md, since that line ' +
+  "makes its web apps private and isolates its releases";
+
 /** Validates plain data against the schema. Each message says what to write instead. */
 export function schemaFindings(value: unknown): Finding[] {
   const result = inventory.safeParse(value, { reportInput: true });
@@ -72,7 +76,8 @@ function reason(issue: z.core.$ZodIssue, path: Path): string {
 }
 
 function typeReason(expected: string, input: unknown, path: Path): string {
-  if (input === undefined) return `${missing}; ${instead(path)}`;
+  if (input === undefined)
+    return `${missing}; ${instead(path)}${pathText(path) === "defaults" ? upgradeStep : ""}`;
   if (input === null)
     return `is empty; ${instead(path)}${isOptional(path) ? ", or remove the line" : ""}`;
   switch (expected) {

@@ -18,8 +18,8 @@ export interface Site extends SectionFacts<typeof sections> {
   readonly domain?: string;
   /** Machines that are known by name and not managed, sorted by name. @default absent: there are none */
   readonly neighbours?: readonly Neighbour[];
-  /** Whether all hosts filter packets. @default absent: only those that face the internet, and the owner is warned */
-  readonly firewall?: boolean;
+  /** Whether all hosts filter packets. @default absent: it is turned off, except on those that face the internet */
+  readonly firewall?: true;
   readonly artifacts: Artifacts;
   /** NTP servers, host names or addresses. @default the four of the Debian pool */
   readonly timeServers: readonly string[];

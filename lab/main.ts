@@ -45,7 +45,9 @@ function help(): string {
   ]);
   const option = `  ${"--stack NAME".padEnd(26)}the stack whose inventory to use; lab by default\n`;
   const variable = `  ${"CROFT_LAB_DEBIAN=trixie".padEnd(26)}before the command: new hosts have Debian 13, not 12\n`;
-  return `${command("lab", "[COMMAND]")}\n\n${rows.join("")}\n${option}${variable}`;
+  const online =
+    "  CROFT_LAB_PODS_ONLINE=true  before the command: pods may connect to the internet\n";
+  return `${command("lab", "[COMMAND]")}\n\n${rows.join("")}\n${option}${variable}${online}`;
 }
 
 main(process.argv.slice(2)).then(

@@ -11,6 +11,8 @@ import { dropDebugMessages } from "./sdk-patches";
  */
 export function applySafeguards(): void {
   dropDebugMessages();
+  // The first version with hooks for errors.
+  pulumi.output(pulumi.requirePulumiVersion(">=3.218.0"));
   refuseEarlyEnd();
   refuseUnfinishedReplacement();
   refuseSkippedCheckpoints();

@@ -2,7 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { loadArtifacts } from "../artifacts/load";
 import { outOfSupport } from "../artifacts/support";
 import type { DatacentreArgs } from "../components/datacentre";
-import { forwardingAdvice, unprotectedWarnings } from "../components/exposure";
+import { forwardingAdvice } from "../components/exposure";
 import { layers } from "../components/layers";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
 import type { Secrets } from "../components/secrets";
@@ -29,7 +29,6 @@ export function loadStack(): DatacentreArgs {
   const site = withRenderedCharts(preparedSite(examination, secrets), project);
 
   const today = new Date().toISOString().slice(0, 10);
-  for (const text of unprotectedWarnings(site)) void pulumi.log.warn(text);
   for (const text of outOfSupport(site, today)) void pulumi.log.warn(text);
   for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
 

@@ -2,8 +2,6 @@
 # The lab's own site: one load balancer, and three nodes that are control plane, worker and storage at once. Addresses,
 # host keys and disks of the twin's hosts come from the overlay that the lab writes.
 site: lab
-
-# The protections of a new site. `npx croft check --expand --stack lab` prints the fields that this line stands for.
 defaults: 2027
 
 classes:

@@ -5,8 +5,6 @@
 # Before the first preview: put your addresses here, and run `npx croft trust --stack maas` to add each machine's
 # public host key. A twin of this site needs neither: `npx croft lab --stack maas`.
 site: maas
-
-# The protections of a new site. `npx croft check --expand --stack maas` prints the fields that this line stands for.
 defaults: 2027
 
 classes:

@@ -6,8 +6,6 @@
 # machine's public host key. The preview then names the secrets to set.
 # A twin of this site needs none of these: `npx croft lab --stack optiplex`.
 site: optiplex
-
-# The protections of a new site. `npx croft check --expand --stack optiplex` prints the fields that this line stands for.
 defaults: 2027
 
 classes:

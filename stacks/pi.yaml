@@ -5,8 +5,6 @@
 # host key. The preview then names the secrets to set.
 # A twin of this site needs none of these: `npx croft lab --stack pi`.
 site: pi
-
-# The protections of a new site. `npx croft check --expand --stack pi` prints the fields that this line stands for.
 defaults: 2027
 
 classes:

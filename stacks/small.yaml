@@ -2,6 +2,7 @@
 # A minimal site: two machines and a balancer in a mesh, without a cluster. It is quick to create, so Croft's own tests
 # break it in many ways. Addresses and host keys of its twin come from the overlay that the lab writes.
 site: small
+defaults: 2027
 
 classes:
   balancer:

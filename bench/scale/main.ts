@@ -79,6 +79,7 @@ function renderInventory(hosts: readonly HostAccess[]): string {
   });
   return stringify({
     site: "bench",
+    defaults: 2027,
     classes: { plain: { architecture: "amd64", roles: [] } },
     hosts: Object.fromEntries(rows) as object,
     mesh: { kind: "wireguard", network: "10.66.0.0/16" },

@@ -22,7 +22,7 @@ encrypted with its own passphrase, which also authenticates the backup. Without 
 
 ${command("backup", "--release RELEASE [--stack STACK]")}
 
-Backs up a release that is listed in \`backups.releases\` now, like the nightly backup. The release is paused briefly,
+Backs up a release now, like the nightly backup. The release is paused briefly,
 unless all its volumes are copied \`live\`. The backup continues on its host if this command ends. To cancel it, run this there
 as root: systemctl stop 'croft-backup-RELEASE@*'
 

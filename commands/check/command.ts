@@ -3,7 +3,6 @@ import { loadArtifacts } from "../../artifacts/load";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
 import { withBuiltTags } from "../../components/builds";
-import { unprotectedWarnings } from "../../components/exposure";
 import { layers } from "../../components/layers";
 import { uncoveredWarnings } from "../../components/lifecycle/data";
 import {
@@ -11,6 +10,7 @@ import {
   connectorFaults,
   openChartWarnings,
 } from "../../components/network-policies";
+import { loginFaults } from "../../components/ports";
 import type { ComponentFault } from "../../components/refuse";
 import {
   alteredChartFaults,
@@ -23,12 +23,9 @@ import {
 } from "../../components/releases";
 import { lockFaults } from "../../components/validate-lock";
 import { nestedPathWarnings } from "../../components/volumes";
-import { expandDefaults } from "../../inventory/default-flags";
-import { withValues } from "../../inventory/edit";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
-import { inventoryData } from "../../inventory/parse";
 import { settingsOf } from "../../inventory/project";
 import { wasCreated } from "../pulumi-cli";
 import { examine } from "../../inventory/read";
@@ -40,42 +37,31 @@ import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
 import { renderSummary } from "./render";
 
-const usage = `${command("check", "[--stack STACK] [--expand]")}
+const usage = `${command("check", "[--stack STACK]")}
 
 Validates the stack's inventory and lock file, renders its charts, and lists what the site would have. It warns of volumes that no backup
 covers. It contacts no host, and needs neither the Pulumi CLI nor a secret, so it also suits a CI job.
 The exit status is 1 if there is a fault, and otherwise 0.
 
-A new site, which has no host keys and no lock file yet, is valid without them.
-
-  --expand  print only the inventory, with the fields that its \`defaults\` stand for written out`;
+A new site, which has no host keys and no lock file yet, is valid without them.`;
 
 interface CheckArgs {
   readonly stack: string;
-  readonly expand: boolean;
 }
 
 function parseCheck(line: readonly string[]): CheckArgs {
-  const { stack, positionals, values } = parseStackLine(line, { expand: { type: "boolean" } });
+  const { stack, positionals } = parseStackLine(line, {});
   if (positionals.length > 0)
     throw new UsageError(`check validates the entire site; leave out ${positionals.join(" ")}`);
-  return { stack, expand: values.expand === true };
+  return { stack };
 }
 
-async function check({ stack, expand }: CheckArgs, context: CommandContext): Promise<boolean> {
+async function check({ stack }: CheckArgs, context: CommandContext): Promise<boolean> {
   const { say } = context;
   // As under the engine: paths of the lock file and of charts are relative to the project.
   process.chdir(context.project);
   const files = filesOf(stack, context);
-  const texts = textsOf(files);
-  const examination = examine(layers, texts);
-  if (expand) {
-    // It throws the faults of the inventory.
-    siteWithoutHostKeys(examination);
-    const { text } = texts.inventory;
-    say(withValues(text, ...expandDefaults(inventoryData(text)).added).trimEnd());
-    return true;
-  }
+  const examination = examine(layers, textsOf(files));
   for (const warning of examination.warnings) say(`warning: ${renderFault(warning)}`);
   const site = withRenderedCharts(siteWithoutHostKeys(examination), context.project);
   requireNone(withBuiltTags(site, context.project).faults);
@@ -93,7 +79,7 @@ async function check({ stack, expand }: CheckArgs, context: CommandContext): Pro
   // A CI job need not have Helm.
   const ofCharts = renderingFaults(site, artifacts);
   requireNone(ofCharts.filter(({ reason }) => !reason.endsWith(missingHelm)));
-  requireNone(connectorFaults(site));
+  requireNone([...connectorFaults(site), ...loginFaults(site)]);
   for (const { path, reason } of ofCharts) say(`warning: ${path}: ${reason}`);
   for (const text of [...imageWarnings(site, artifacts), ...renderingWarnings(site, artifacts)])
     say(`warning: ${text}`);
@@ -103,11 +89,7 @@ async function check({ stack, expand }: CheckArgs, context: CommandContext): Pro
     ...uncoveredWarnings(site),
   ])
     say(`warning: ${text}`);
-  for (const text of [
-    ...unprotectedWarnings(site),
-    ...blockedWarnings(site),
-    ...openChartWarnings(site),
-  ])
+  for (const text of [...blockedWarnings(site), ...openChartWarnings(site)])
     say(`warning: ${text}`);
   for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
     say(`warning: ${text}`);

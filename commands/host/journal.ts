@@ -69,9 +69,6 @@ export interface Replacement extends DataPlan {
   readonly done: readonly string[];
 }
 
-/** For the fields that a journal of Croft 0.4.0 lacks. */
-const defaults = { cleared: [], kept: [], installed: {}, halfWritten: [], leftBehind: {} };
-
 /** A replacement's file in the project, by which it continues after an interruption. */
 export class Journal {
   private readonly file: string;
@@ -85,7 +82,7 @@ export class Journal {
   }
 
   read(): Replacement {
-    return { ...defaults, ...(JSON.parse(readFileSync(this.file, "utf8")) as Replacement) };
+    return JSON.parse(readFileSync(this.file, "utf8")) as Replacement;
   }
 
   write(changes: Partial<Replacement>): void {

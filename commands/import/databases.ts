@@ -33,6 +33,6 @@ export function keepLocal(
   if (workers.length > 1) leader.host = host;
   note(
     `keeps ${own.map(([path]) => path).join(" and ")} on the disk of ${host} (\`local: true\`), since a database is slow on shared ` +
-      "storage; it pauses while that host is down, and only `backups.releases` protects it against the loss of that disk",
+      "storage; it pauses while that host is down, and only its backups protect it against the loss of that disk",
   );
 }

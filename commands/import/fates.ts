@@ -26,10 +26,7 @@ export function renderFates(plan: ImportPlan, site: Site, old: OldPlace | undefi
     }
     if ("path" in volume) {
       if (!volume.readOnly)
-        remarks.add(
-          "A `path` is used in place, so stop the old container first. No backup or rollback covers it until " +
-            `\`backups.releases.${release.name}.volumes\` names it.`,
-        );
+        remarks.add("A `path` is used in place, so stop the old container first.");
       if (isShared(volume.path, site)) return ["`path` on shared storage", "are not copied"];
       return [`\`path\` on ${host}`, host === from ? "stay where they are" : "are not copied"];
     }

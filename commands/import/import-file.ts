@@ -1,7 +1,6 @@
 import { basename, dirname, relative, resolve } from "node:path";
 import { layers } from "../../components/layers";
 import { fullName } from "../../components/releases";
-import { claimsVolumes } from "../../components/volumes";
 import { type Edit, rewrite, withValues } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";
@@ -35,18 +34,12 @@ export interface FileArgs {
 /** Imports a Compose file into a stack's inventory and secrets. @throws UsageError, InventoryError: nothing is written */
 export async function importFile(args: FileArgs, context: CommandContext): Promise<boolean> {
   const files = filesOf(args.stack, context);
-  const { plan, report, isBackedUp, admissions } = convert(
-    args,
-    textsOf(files),
-    readFromDisk,
-    context.project,
-  );
+  const { plan, report, admissions } = convert(args, textsOf(files), readFromDisk, context.project);
   const secrets = [...plan.secrets].flatMap(([name, value]) =>
     value === undefined ? [] : [[fullName(plan.release, name), value] as const],
   );
   await storeSecrets(args.stack, secrets, context);
   const edits: Edit[] = [[["releases", plan.release], renderRelease(plan)], ...admissions];
-  if (isBackedUp) edits.push([["backups", "releases", plan.release], {}]);
   rewrite(resolve(context.project, files.inventory), (text) => withValues(text, ...edits));
   for (const line of report) context.say(printable(line));
   return true;
@@ -62,7 +55,7 @@ export function convert(
   texts: Texts,
   readPath: ReadPath,
   root = ".",
-): { plan: ImportPlan; report: string[]; isBackedUp: boolean; admissions: Edit[] } {
+): { plan: ImportPlan; report: string[]; admissions: Edit[] } {
   const { stack, file, old } = args;
   const { inventory } = texts;
   const site = readSite(layers, texts);
@@ -104,11 +97,7 @@ export function convert(
     );
   const text = withValues(inventory.text, [["releases", release], renderRelease(plan)]);
   const after = readSite(layers, { ...texts, inventory: { ...inventory, text } });
-  const needsBackups =
-    site.backups !== undefined &&
-    claimsVolumes(after.releases.find(({ name }) => name === release)!);
-  const isBackedUp = needsBackups && !site.backups?.allReleases;
-  const backups = isBackedUp ? "added" : needsBackups ? "covered" : undefined;
+  const isBackedUp = after.backups?.releases?.some(({ name }) => name === release) === true;
   const domain = site.web?.domain;
   const fates = renderFates(plan, after, old);
   const report = renderReport(plan, {
@@ -116,8 +105,8 @@ export function convert(
     old,
     inventory: inventory.file,
     domain,
-    backups,
+    isBackedUp,
     fates,
   });
-  return { plan, report, isBackedUp, admissions: renderAdmissions(plan, site) };
+  return { plan, report, admissions: renderAdmissions(plan, site) };
 }

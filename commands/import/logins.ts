@@ -33,7 +33,7 @@ export function reportHeaderLogin(
   if (variable === undefined) return;
   const isolation = kubernetes?.networkPolicies
     ? ""
-    : ", and keep other pods out with `kubernetes.networkPolicies`";
+    : ", and keep other pods out by removing `networkPolicies: false`";
   member.warn(
     `${variable} lets a request header log in as any user; switch that off, or give its \`page\` a \`login\` with \`web.forwardAuth\`${isolation} before it trusts the new proxy (docs/migrating-from-compose.md#logins-by-header)`,
   );

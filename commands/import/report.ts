@@ -16,8 +16,7 @@ export interface ReportArgs {
   readonly old: OldPlace | undefined;
   /** The table of the mounts. */
   readonly fates: readonly string[];
-  /** What has become of its entry in `backups.releases`. @default absent: it needs none */
-  readonly backups?: "added" | "covered" | undefined;
+  readonly isBackedUp: boolean;
 }
 
 const indented = (lines: Iterable<string>) => [...lines].map((line) => `  ${line}`);
@@ -37,7 +36,7 @@ export function renderReport(plan: ImportPlan, args: ReportArgs): string[] {
     `${args.inventory} now has the release ${release}, with ${Object.keys(programs).join(", ")}.`,
     ...indented([
       ...addressLines(plan, args),
-      ...(args.backups ? [backupNotes[args.backups]] : []),
+      ...(args.isBackedUp ? ["It is backed up every night and before each upgrade."] : []),
       ...(set.length > 0 ? [`Stored as secrets of the stack: ${shortList(set)}.`] : []),
       ...(unneeded.length > 0 ? [`Not imported: ${shortList(unneeded)}.`] : []),
     ]),
@@ -80,12 +79,6 @@ function addressLines(
     );
   return lines;
 }
-
-const backupNotes = {
-  added: "It is in `backups.releases`, so it is backed up every night and before each upgrade.",
-  covered:
-    "`backups.allReleases` covers it, so it is backed up every night and before each upgrade.",
-};
 
 function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
   const { release, secrets, copies, programs } = plan;

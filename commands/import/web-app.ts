@@ -39,7 +39,7 @@ export function planPages(args: PagesArgs): Page[] {
 }
 
 /** An import publishes nothing: the application may make its first visitor the administrator. */
-const atHome = ({ web }: Site) => (web?.from === "home" ? {} : ({ from: "home" } as const));
+const atHome = ({ web }: Site) => (web?.from === "internet" ? ({ from: "home" } as const) : {});
 
 function labelledPages({ members, site }: PagesArgs): Page[] {
   const pages: Page[] = [];

@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
 import { versions } from "../../artifacts/versions";
-import { defaultsYear } from "../../inventory/default-flags";
+import { defaultsYear } from "../../inventory/defaults";
 import { isPublic, parseAddress } from "../../inventory/network";
 import { onOneLine } from "../../inventory/one-line";
 import { localBackend } from "../local-backend";
@@ -135,8 +135,7 @@ function renderInventory(
 # The inventory of ${site}. node_modules/croft/docs/inventory.md describes every field.
 site: ${site}
 
-# A firewall, a hardened cluster, isolated releases, private web apps and backups of every release.
-# \`npx croft check --expand\` prints the fields that this line stands for. Write one as \`false\` to turn it off.
+# The format of this file: a firewall, a hardened cluster, isolated releases, private web apps and backups of every release.
 defaults: ${defaultsYear}
 
 # Settings that several hosts share. Roles, users and labels can be set here too.

@@ -2,19 +2,19 @@ import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { parseLine, UsageError, yesOption } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { lockedSite } from "../up/lock";
+import { hostsOfStack } from "../site";
 import { logIn, offerToRemoveKeys } from "./logins";
 import {
   formerKeys,
   importState,
   installPackages,
   markFinished,
+  previewWithOwnCroft,
   unfinishedStack,
   writeProject,
 } from "./project";
 import { parseSource, sourceForms } from "./source";
 import { fetchState, type RecoverArgs } from "./states";
-import { printSummary } from "../up/preview";
 
 const usage = `${command("recover", "BACKUPS [--at TIME] [--region REGION] [--yes]")}
 
@@ -60,7 +60,7 @@ async function recover(args: RecoverArgs, context: CommandContext): Promise<bool
     );
   process.chdir(project);
   await importState(stack, context);
-  const { hosts } = await lockedSite(stack, context);
+  const hosts = hostsOfStack(stack, context);
   const present = hosts.filter(({ state }) => state === "present");
   const lost = await logIn(present, args.yes, context);
   if (lost === undefined) return false;
@@ -82,5 +82,5 @@ async function recover(args: RecoverArgs, context: CommandContext): Promise<bool
     say(
       "If a host comes back, or has a new address, correct the inventory and run this command again.",
     );
-  return lost.size > 0 || (await printSummary(stack, [], context)).succeeded;
+  return lost.size > 0 || previewWithOwnCroft(stack, context);
 }

@@ -13,13 +13,13 @@ import { basename, join, resolve } from "node:path";
 import { failedStateSeries } from "../../components/backups";
 import { printable } from "../../inventory/one-line";
 import { dependenciesOf, packageRoot, stacksOf } from "../../inventory/project";
-import { pulumiOutput, usePassphrase } from "../pulumi-cli";
+import { passphraseVariable, pulumiOutput, usePassphrase } from "../pulumi-cli";
 import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
 import { decides } from "../questions";
 import { sourceOf } from "../init/write";
 import { type SavedState, timeOf } from "../restore/saved-state";
-import { agreed, type CommandContext } from "../run";
+import { agreed, type CommandContext, onTerminal } from "../run";
 import { exportState, resourcesIn } from "../stack-state";
 import { ensurePulumi } from "../up/cli";
 import { ensureBackend } from "../up/stack";
@@ -152,6 +152,19 @@ export function installPackages({ project, env, say }: CommandContext): void {
     );
   // A later run must not undo an upgrade of Croft.
   writeFileSync(join(recovering(project), "croft-source"), "");
+}
+
+/** Only the Croft that the project names can read all of its inventory. @returns whether the preview has succeeded */
+export async function previewWithOwnCroft(
+  stack: string,
+  context: CommandContext,
+): Promise<boolean> {
+  const { project } = context;
+  const env = { ...context.env, ...(await passphraseVariable(stack, context)) };
+  const croft = join(project, "node_modules/.bin/croft");
+  const preview = () =>
+    spawnSync(croft, ["preview", "--stack", stack], { cwd: project, env, stdio: "inherit" });
+  return (await onTerminal(context, () => Promise.resolve(preview()))).status === 0;
 }
 
 export const markFinished = (project: string) => rmSync(recovering(project), { recursive: true });

@@ -101,7 +101,7 @@ report_evictions() {
 report_leases() {
   on_node
   own_server
-  found=$(timeout "$seconds" kubectl --server "https://$server" get leases -A -l "$label" -o json)
+  found=$(timeout "$seconds" kubectl --server "https://$server" get leases -n kube-system -l "$label" -o json)
   fact leases "$found"
 }
 

@@ -39,6 +39,7 @@ import {
   healScript,
   renderBackupScript,
   renderBorgmatic,
+  renderExternalKeyOptions,
   renderKeyOptions,
   renderKnownHosts,
   renderSsh,
@@ -122,6 +123,7 @@ export class Backups extends pulumi.ComponentResource {
         host === server
           ? []
           : this.sshAccess(own, plan, hosts, copy, releases?.borrowed?.repository);
+      const keyOptions = renderExternalKeyOptions(site, plan);
       const backup = new HostBackup(
         own,
         {
@@ -130,6 +132,7 @@ export class Backups extends pulumi.ComponentResource {
           keeper: server !== undefined && hosts[server.name]!.access,
           ...("folder" in to && to.host !== undefined && { server: to.host }),
           ...(server && { reserve: true }),
+          ...(keyOptions && { keyOptions }),
           passphrase: pulumi.secret(args.secrets.get(passphraseSetting)!),
           cacheVersion: plan.readsCephfs ? cephfsCacheVersion : 0,
         },

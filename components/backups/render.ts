@@ -1,5 +1,6 @@
+import { posix } from "node:path";
 import { stringify } from "yaml";
-import type { Host } from "../../inventory/site";
+import { type Host, type Site, withRole } from "../../inventory/site";
 import { shellFile, shellScripts } from "../../provider/shell-file";
 import { confining } from "../lifecycle/confine";
 import {
@@ -89,8 +90,24 @@ export function renderKnownHosts(hostKey: string): string {
 
 /** What the host's key may do on the backup server. @see sshd(8), "AUTHORIZED_KEYS FILE FORMAT"; borg-serve(1) */
 export function renderKeyOptions({ meshAddress }: Host, ...folders: readonly string[]): string {
-  const limits = folders.map((folder) => `--restrict-to-repository ${folder}`).join(" ");
-  return `restrict,from="${meshAddress}",command="borg serve ${limits}"`;
+  return `restrict,from="${meshAddress}",${serving(folders)}`;
+}
+
+const serving = (folders: readonly string[]) =>
+  `command="borg serve ${folders.map((folder) => `--restrict-to-repository ${folder}`).join(" ")}"`;
+
+/**
+ * The same for an external server, which sees the router's address. Providers run the command without a shell, in the account's
+ * folder, so a path below that is relative. Synology's sshd needs `restrict` first.
+ * @returns undefined if the provider restricts each key itself
+ */
+export function renderExternalKeyOptions(site: Site, { host }: HostBackupPlan): string | undefined {
+  const { to } = site.backups!;
+  if (!("url" in to)) return undefined;
+  // A control plane restores the releases and the cluster from what any other has backed up.
+  const owners = host.roles.includes("control-plane") ? withRole(site, "control-plane") : [host];
+  const folder = to.url.replace(/^ssh:\/\/[^/]+/, "").replace(/^\/[.~](\/|$)/, "");
+  return `restrict,${serving(owners.map(({ name }) => posix.join(folder, name)))}`;
 }
 
 /**

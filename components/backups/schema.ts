@@ -13,10 +13,8 @@ export interface Backups {
   readonly exclude?: readonly string[];
   /** Retention: the number of days, weeks and months whose last backup is kept. */
   readonly keep: { readonly daily: number; readonly weekly: number; readonly monthly: number };
-  /** In name order. @default absent: no release is backed up separately */
+  /** In name order, also those that the inventory does not list. @default absent: none */
   readonly releases?: readonly ReleaseBackup[];
-  /** If so, `releases` has those too that the inventory does not list. */
-  readonly allReleases?: true;
   /** The S3 bucket that gets a copy of the repositories. @default absent: there is no copy */
   readonly copyTo?: z.infer<typeof bucket>;
 }
@@ -26,7 +24,7 @@ export interface ReleaseBackup {
   readonly name: string;
   /** Shell commands by the name of the container that runs them, in their order. */
   readonly before: Readonly<Record<string, string>>;
-  /** For a chart that only `allReleases` covers, and that may have no volume. */
+  /** For a chart that the inventory does not list, and that may have no volume. */
   readonly mayBeStateless?: true;
   /** Like `before`, for the copy of a drill. @default absent: none */
   readonly check?: Readonly<Record<string, string>>;
@@ -221,18 +219,11 @@ const schema = z
           "The backups of releases are not affected.",
       )
       .meta({ examples: [["/home/me/Downloads"]] }),
-    allReleases: z
-      .boolean()
-      .optional()
-      .describe(
-        "Backs up every release that has a volume as if `releases` listed it, unless it has `allow: [no-backup]`.",
-      )
-      .meta({ default: false, examples: [true] }),
     releases: named(release)
       .optional()
       .describe(
-        "Releases whose volumes are backed up separately, by name. Each is paused briefly at night, so that the " +
-          "backup of a database is consistent, and is backed up before each upgrade.",
+        "Settings for the backups of releases, by name. Every release that has a volume is backed up at night and before each " +
+          "upgrade, unless it has `allow: [no-backup]`.",
       )
       .meta({ examples: [{ wiki: {} }] }),
     copyTo: bucket
@@ -273,7 +264,6 @@ export const backupsSection = section(
         weekly: backups.keep?.weekly ?? defaults.keep.weekly,
         monthly: backups.keep?.monthly ?? defaults.keep.monthly,
       },
-      ...(backups.allReleases && { allReleases: true }),
       ...(backups.copyTo && { copyTo: backups.copyTo }),
       ...(backups.releases && {
         releases: sortedEntries(backups.releases).map(

@@ -18,7 +18,14 @@ interface FirewallBase {
   /** Networks of the mesh, the pods and the services, CIDR. Packets to them from outside are dropped. */
   readonly networks: readonly string[];
   /** Ports that pods may connect to only within the cluster's networks. @default absent: pods are not filtered */
-  readonly closedToPods?: { readonly ports: readonly number[]; readonly except: readonly string[] };
+  readonly closedToPods?: {
+    readonly ports: readonly number[];
+    readonly except: readonly string[];
+    /** @default absent: none */
+    readonly endpoints?: Preparation["endpointsClosedToPods"];
+  };
+  /** TCP ports of the host that only these addresses and networks reach. @default absent: none */
+  readonly clusterOnly?: { readonly ports: readonly number[]; readonly from: readonly string[] };
 }
 
 /** What a host that faces the internet accepts from outside the mesh. */
@@ -43,10 +50,19 @@ function planBase(site: Site, host: Host, layers: readonly Preparation[]): Firew
   const { podNetwork, serviceNetwork } = site.kubernetes ?? {};
   const cluster = [podNetwork, serviceNetwork].filter((it) => it !== undefined);
   const ports = sorted(layers.flatMap((it) => it.closedToPods ?? []));
+  const endpoints = layers.flatMap((layer) => layer.endpointsClosedToPods ?? []);
+  const clusterOnly = {
+    ports: sorted(layers.flatMap((layer) => layer.clusterOnlyPorts ?? [])),
+    from: [...site.hosts.filter(isNode).map(({ meshAddress }) => meshAddress), ...cluster],
+  };
   return {
     inside: ["lo", ...layers.flatMap((it) => it.trustedInterfaces ?? []), ...podInterfaces],
     networks: [site.mesh.network, ...cluster],
-    ...(site.firewall && isNode(host) && { closedToPods: { ports, except: cluster } }),
+    ...(site.firewall &&
+      isNode(host) && {
+        closedToPods: { ports, except: cluster, ...(endpoints.length > 0 && { endpoints }) },
+      }),
+    ...(clusterOnly.ports.length > 0 && { clusterOnly }),
   };
 }
 
@@ -85,6 +101,8 @@ export function planHomeFirewall(
 
 const set = (items: readonly (number | string)[]) => `{ ${items.join(", ")} }`;
 const toNetwork = (network: string) => `${isIpv6(network) ? "ip6" : "ip"} daddr ${network}`;
+const fromInside = ({ inside }: FirewallBase) =>
+  `iifname ${set(inside.map((name) => `"${name}"`))}`;
 const toPorts = (ports: readonly number[]) => `meta l4proto { tcp, udp } th dport ${set(ports)}`;
 
 /**
@@ -99,7 +117,8 @@ export function renderFirewall(plan: FirewallPlan | HomeFirewallPlan): string {
     "type filter hook prerouting priority mangle; policy accept;",
     "ct state established,related accept",
     ...podRules(plan),
-    `iifname ${set(plan.inside.map((name) => `"${name}"`))} accept`,
+    ...clusterOnlyRules(plan),
+    `${fromInside(plan)} accept`,
     ...plan.networks.map((it) => `${toNetwork(it)} drop`),
     "fib daddr type != local accept",
     ...("home" in plan ? homeRules(plan) : internetRules(plan)),
@@ -115,8 +134,24 @@ function podRules({ closedToPods }: FirewallBase): string[] {
   return [
     `udp dport ${vxlanPort} drop`,
     ...closedToPods.except.map((it) => `${toNetwork(it)} accept`),
+    ...(closedToPods.endpoints ?? []).map(
+      ({ address, port }) => `${toNetwork(address)} tcp dport ${port} drop`,
+    ),
     ...closedToPods.ports.map((port) => `${toPorts([port])} drop`),
   ].map((rule) => `iifname "cni0" ${rule}`);
+}
+
+function clusterOnlyRules(plan: FirewallBase): string[] {
+  if (plan.clusterOnly === undefined) return [];
+  const { ports, from } = plan.clusterOnly;
+  const toThem = `tcp dport ${set(ports)}`;
+  return [
+    ...from.map(
+      (source) =>
+        `${fromInside(plan)} ${isIpv6(source) ? "ip6" : "ip"} saddr ${source} ${toThem} accept`,
+    ),
+    `iifname != "lo" ${toThem} fib daddr type local drop`,
+  ];
 }
 
 /** Networks need ICMP to work. */

@@ -1,7 +1,8 @@
 // Imported by module: the whole package also loads code that reads and renders YAML, a third of the Pulumi program's
 // start-up time.
 import { Provider } from "@pulumi/kubernetes/provider";
-import * as pulumi from "@pulumi/pulumi";
+import type * as pulumi from "@pulumi/pulumi";
+import { apiProviderAliases } from "../migrations/aliases";
 import type { KubernetesCluster } from "./kubernetes-cluster";
 
 /**
@@ -36,13 +37,7 @@ export function apiProvider(
       parent,
       // It contacts its cluster only once, at registration, and would treat one that does not exist yet as unreachable.
       dependsOn: [...cluster.ready],
-      // A state may have a provider for each layer. Only one can become this one; the others' objects move over unchanged.
-      aliases: [
-        {
-          name: "releases",
-          parent: pulumi.createUrn("releases", "croft:releases:Releases", parent),
-        },
-      ],
+      aliases: apiProviderAliases(parent),
     },
   );
 }

@@ -54,7 +54,7 @@ export const optionFields = {
       "Whether to [harden the cluster](security.md#hardening): encrypted Secrets, an audit log, no profiling, and strict " +
         "file modes.",
     )
-    .meta({ default: false, examples: [true] }),
+    .meta({ default: true, examples: [false] }),
   apiServerArgs: z
     .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
     .superRefine(eachEntry(flagReason))
@@ -69,7 +69,7 @@ export const optionFields = {
     .superRefine(eachEntry(fieldReason))
     .optional()
     .describe(
-      "Fields of the KubeletConfiguration of all nodes. They are rolled out like `apiServerArgs`.",
+      "Fields of the KubeletConfiguration of all nodes. They are rolled out like `apiServerArgs`. `seccompDefault` is `true` unless it is written here.",
     )
     .meta({ examples: [{ maxPods: 200 }] }),
 };

@@ -22,13 +22,13 @@ export interface Kubernetes {
   readonly serviceAddresses?: readonly string[];
   /** @default absent: metrics-server is not installed */
   readonly metricsServer?: true;
-  /** @default absent: NetworkPolicies have no effect */
+  /** @default absent: it is turned off, and NetworkPolicies have no effect */
   readonly networkPolicies?: true;
-  /** @default absent: Croft writes no NetworkPolicy for a chart */
+  /** @default absent: it is turned off, and Croft writes no NetworkPolicy for a chart */
   readonly chartPolicies?: true;
-  /** How many releases are installed at a time. @default absent: each waits for the one before it */
-  readonly parallelReleases?: number;
-  /** @default absent: kubeadm's defaults */
+  /** How many releases are installed at a time. */
+  readonly parallelReleases: number;
+  /** @default absent: it is turned off */
   readonly hardened?: true;
   /** By name, without the dashes. @default absent: none */
   readonly apiServerArgs?: Readonly<Record<string, string>>;
@@ -42,12 +42,13 @@ export const defaults = {
   /** The defaults of flannel and kubeadm. */
   podNetwork: "10.244.0.0/16",
   serviceNetwork: "10.96.0.0/12",
-  /** Never raised: that would replace containerd on sites that state no version. */
-  containerd: "2.2.0",
+  /** What a Raspberry Pi carries. */
+  parallelReleases: 2,
 } as const;
 
 /** The example in messages and in the reference. */
 export const exampleVersion = "v1.36.8";
+export const exampleContainerd = "2.3.9";
 
 function unknownImages(version: string): string | undefined {
   if (clusterImagesOf(version) !== undefined) return undefined;
@@ -81,13 +82,9 @@ const schema = z
           "are upgraded one at a time.",
       )
       .meta({ examples: [exampleVersion] }),
-    containerd: version(/^2(\.(0|[1-9]\d*)){2}$/, "2.3.9")
-      .optional()
-      .describe(
-        "Version of containerd, the container runtime. Set a supported version: the default stays at 2.2.0, so that " +
-          "existing sites are not upgraded unasked.",
-      )
-      .meta({ default: defaults.containerd, examples: ["2.3.9"] }),
+    containerd: version(/^2(\.(0|[1-9]\d*)){2}$/, exampleContainerd)
+      .describe("Version of containerd, the container runtime.")
+      .meta({ examples: [exampleContainerd] }),
     podNetwork: network(defaults.podNetwork)
       .optional()
       .describe("Pod network (CIDR). Each node gets a /24 of it, or a /64 with IPv6.")
@@ -124,28 +121,25 @@ const schema = z
       .boolean()
       .optional()
       .describe(
-        "Whether to enforce NetworkPolicies, and to [isolate the releases from images](network-policies.md) from each " +
+        "Whether to enforce NetworkPolicies, and to [isolate the releases](network-policies.md) from each " +
           "other and the public ones from the home network.",
       )
-      .meta({ default: false, examples: [true] }),
+      .meta({ default: true, examples: [false] }),
     chartPolicies: z
       .boolean()
       .optional()
-      .describe(
-        "Whether `networkPolicies` also [isolates each chart](network-policies.md#charts) that has a `namespace` of its own.",
-      )
-      .meta({ default: false, examples: [true] }),
+      .describe("Whether `networkPolicies` also [isolates each chart](network-policies.md#charts).")
+      .meta({ default: true, examples: [false] }),
     parallelReleases: z
       .int()
       .min(1)
       .max(100)
       .optional()
       .describe(
-        "Makes releases [independent of each other](applications.md#order-of-installation), and installs at most this " +
-          "many at a time. Write 2 for a Raspberry Pi, and up to 8 for several PCs. Without " +
-          "it, each release waits for the one before it.",
+        "How many releases are [installed at a time](applications.md#order-of-installation). Write 2 for a Raspberry Pi, and up " +
+          "to 8 for several PCs. It is required on a site with charts.",
       )
-      .meta({ examples: [4] }),
+      .meta({ default: defaults.parallelReleases, examples: [4] }),
     ...optionFields,
     corefile: corefile
       .optional()
@@ -162,16 +156,18 @@ export const kubernetesSection = section(
   (kubernetes): Kubernetes | undefined =>
     kubernetes && {
       version: kubernetes.version,
-      containerd: kubernetes.containerd ?? defaults.containerd,
+      containerd: kubernetes.containerd,
       podNetwork: canonicalNetwork(kubernetes.podNetwork ?? defaults.podNetwork),
       serviceNetwork: canonicalNetwork(kubernetes.serviceNetwork ?? defaults.serviceNetwork),
       ...(kubernetes.address && { address: kubernetes.address }),
       ...(kubernetes.serviceAddresses && { serviceAddresses: kubernetes.serviceAddresses }),
       ...(kubernetes.metricsServer && { metricsServer: true }),
-      ...(kubernetes.networkPolicies && { networkPolicies: true }),
-      ...(kubernetes.networkPolicies && kubernetes.chartPolicies && { chartPolicies: true }),
-      ...(kubernetes.parallelReleases && { parallelReleases: kubernetes.parallelReleases }),
-      ...(kubernetes.hardened && { hardened: true }),
+      ...(kubernetes.networkPolicies !== false && {
+        networkPolicies: true,
+        ...(kubernetes.chartPolicies !== false && { chartPolicies: true }),
+      }),
+      parallelReleases: kubernetes.parallelReleases ?? defaults.parallelReleases,
+      ...(kubernetes.hardened !== false && { hardened: true }),
       ...(kubernetes.apiServerArgs && {
         // Sorted, so that their order in the inventory restarts nothing.
         apiServerArgs: Object.fromEntries(
@@ -180,7 +176,10 @@ export const kubernetesSection = section(
             .sort(([a], [b]) => (a < b ? -1 : 1)),
         ),
       }),
-      ...(kubernetes.kubeletConfig && { kubeletConfig: kubernetes.kubeletConfig }),
+      kubeletConfig: {
+        ...kubernetes.kubeletConfig,
+        seccompDefault: kubernetes.kubeletConfig?.["seccompDefault"] ?? true,
+      },
       corefile: kubernetes.corefile ?? "",
     },
 );

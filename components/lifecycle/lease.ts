@@ -7,12 +7,12 @@ import type { coordination, FromApi, Metadata } from "../kubernetes/live/api/typ
 /** Its value is the release's name. */
 export const leaseLabel = "croft.internal/busy-release";
 
-export const leasePath = (release: string) =>
-  `/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/croft.release.${release}`;
+export const leasesPath = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases";
+
+export const leasePath = (release: string) => `${leasesPath}/croft.release.${release}`;
 
 export interface Lease {
-  /** One that Croft 0.2.0 has written has no annotations. */
-  readonly metadata: Metadata<"labels">;
+  readonly metadata: Metadata<"labels" | "annotations">;
   readonly spec: FromApi<
     coordination.v1.LeaseSpec,
     "holderIdentity" | "renewTime" | "leaseDurationSeconds"
@@ -20,10 +20,10 @@ export interface Lease {
 }
 
 /** "backup", "upgrade", "restore" */
-export const operationOf = ({ metadata, spec }: Lease): string =>
-  metadata.annotations?.["croft.internal/operation"] ?? spec.holderIdentity;
+export const operationOf = ({ metadata }: Lease): string =>
+  metadata.annotations["croft.internal/operation"]!;
 
-const processOf = ({ metadata }: Lease) => metadata.annotations?.["croft.internal/process"] ?? "";
+const processOf = ({ metadata }: Lease) => metadata.annotations["croft.internal/process"] ?? "";
 
 /** "a backup", "an upgrade" */
 export const describeOperation = (lease: Lease): string =>

@@ -4,7 +4,6 @@ import { bracketed } from "../../provider/text";
 import { nearest } from "../api-endpoint";
 import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "../ports/exposed-ports";
 import { gatewayHosts, objectsPort } from "../storage/objects";
-import { usesFromHome } from "../web/access";
 import { homeNetworks } from "../host/home-networks";
 
 /** A port that the balancers listen on, and the servers behind it. */
@@ -79,10 +78,9 @@ export function planListeners(
           },
         ];
   const workers = withRole(site, "worker");
-  const foreign = balancer.facing === "internet" &&
-    usesFromHome(site) && {
-      foreign: { networks: homeNetworks(site), exceptAt: balancer.meshAddress },
-    };
+  const foreign = balancer.facing === "internet" && {
+    foreign: { networks: homeNetworks(site), exceptAt: balancer.meshAddress },
+  };
   const ingress: Listener[] =
     site.web === undefined
       ? []

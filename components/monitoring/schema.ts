@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { shown } from "../../inventory/one-line";
-import { text } from "../../inventory/schema/texts";
+import { dnsLabel, text } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import {
@@ -19,6 +19,8 @@ export interface Monitoring extends Receivers {
   readonly grafana: boolean;
   /** The owner's alerting rules, by name. @default absent: none */
   readonly rules?: Readonly<Record<string, Alert>>;
+  /** The releases whose pods may connect to Prometheus and Alertmanager. @default absent: none */
+  readonly from?: readonly string[];
   /** @default absent: logs are not collected */
   readonly logs?: Logs;
 }
@@ -70,6 +72,13 @@ const schema = z
     alerts: alertsSchema.optional(),
     rules: rulesSchema.optional(),
     logs: logs.optional(),
+    from: z
+      .array(dnsLabel)
+      .optional()
+      .describe(
+        "Releases that may connect to Prometheus and Alertmanager, such as a dashboard. They can read all metrics, and silence alerts.",
+      )
+      .meta({ examples: [["grafana"]] }),
     grafana: z
       .boolean()
       .optional()
@@ -91,6 +100,7 @@ export const monitoringSection = section(
       keep: monitoring.keep ?? defaults.keep,
       grafana: monitoring.grafana ?? defaults.grafana,
       ...receiversOf(monitoring.alerts),
+      ...(monitoring.from && { from: monitoring.from }),
       ...(monitoring.rules && {
         rules: Object.fromEntries(
           sortedEntries(monitoring.rules).map(([name, rule]) => [name, alertOf(rule)]),

@@ -1,6 +1,7 @@
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isNode } from "../../inventory/site";
+import { didYouMean } from "../../inventory/suggest";
 import { type LayerValidation, type Listener, tcp } from "../../inventory/validate/contract";
 import { rolesAdvice } from "../../inventory/validate/roles";
 import { ports } from "../metrics-ports";
@@ -20,10 +21,25 @@ function monitoringFindings(draft: Draft): Finding[] {
     ...Object.entries(draft.inventory.releases ?? {}).flatMap(([name, { chart, metrics } = {}]) =>
       found(["releases", name, "metrics"], chart && metrics && withoutMonitoring(draft)),
     ),
+    ...clientFindings(draft),
     ...mailFindings(draft),
     ...ruleFindings(draft),
     ...webhookWarnings(draft),
   ];
+}
+
+function clientFindings({ inventory: { monitoring, releases = {} }, isRefused }: Draft): Finding[] {
+  const names = Object.keys(releases);
+  return (monitoring?.from ?? []).flatMap((name, index) =>
+    found(
+      ["monitoring", "from", index],
+      name !== undefined &&
+        !names.includes(name) &&
+        !isRefused(["releases"]) &&
+        !isRefused(["releases", name]) &&
+        `${name} is not a release; ${names.length === 0 ? "remove it" : didYouMean(name, names)}`,
+    ),
+  );
 }
 
 /** Advice on giving a host the role `monitoring`; undefined if a host has it, or may have it. */

@@ -13,14 +13,12 @@ export function connectorFindings(draft: Draft): Finding[] {
   const { web, kubernetes, releases = {} } = draft.inventory;
   const name = web?.tunnel;
   const connector = name === undefined ? undefined : releases[name];
-  if (connector === undefined || draft.isRefused(["defaults"])) return [];
+  if (connector === undefined) return [];
   const needed = [
     "networkPolicies",
     ...(connector.chart ? ["chartPolicies" as const] : []),
   ] as const;
-  const missing = needed.filter(
-    (field) => !kubernetes?.[field] && !draft.isRefused(["kubernetes", field]),
-  );
+  const missing = needed.filter((field) => kubernetes?.[field] === false);
   const widens = (path: Path, isSet: boolean) =>
     found(
       path,
@@ -32,7 +30,7 @@ export function connectorFindings(draft: Draft): Finding[] {
     ...found(
       ["web", "tunnel"],
       missing.length > 0 &&
-        `nothing would keep ${name} from the private web apps; write ${missing.map((field) => `\`${field}: true\``).join(" and ")} in \`kubernetes\``,
+        `nothing would keep ${name} from the private web apps; remove ${missing.map((field) => `\`${field}: false\``).join(" and ")} from \`kubernetes\``,
     ),
     ...Object.entries({ to: to.length > 0, toHome, toWebApps }).flatMap(([field, isSet]) =>
       widens(["releases", name!, "networkPolicy", field], isSet),
@@ -52,6 +50,6 @@ export function connectorFindings(draft: Draft): Finding[] {
 export function connectorFaults(site: Site): ComponentFault[] {
   const connector = site.releases.find(({ name }) => name === site.web?.tunnel);
   if (connector === undefined || isIsolated(site, connector)) return [];
-  const reason = `no network policy can confine ${connector.name}; give its chart a \`namespace\` of its own, and turn off \`hostNetwork\` in its \`values\``;
+  const reason = `no network policy can confine ${connector.name}; turn off \`hostNetwork\` in its \`values\``;
   return [{ path: "web.tunnel", reason }];
 }

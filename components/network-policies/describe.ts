@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { parse } from "yaml";
 import type { Describer, Description } from "../../provider/description";
 import { kind as addon } from "../kubernetes/kinds/kubernetes-addon/kind";
@@ -47,8 +48,12 @@ function describeWidenings(before: readonly Policy[], after: readonly Policy[]):
   return [...widenings, ...destinations.map((object) => ({ verb: "let it connect to", object }))];
 }
 
+/** One that may connect to all pods lacks only a few ports of hosts. */
 const limitsEgress = (all: readonly Policy[]) =>
-  all.some(({ policyTypes }) => policyTypes?.includes("Egress"));
+  all.some(
+    ({ egress }) =>
+      egress !== undefined && !isDeepStrictEqual(egress[0]?.to?.[0], { namespaceSelector: {} }),
+  );
 
 const clientsOf = (all: readonly Policy[]) =>
   all.flatMap(({ ingress = [] }) => ingress).flatMap(({ from, ports }) => allowedBy(from, ports));

@@ -8,6 +8,7 @@ import { Addon } from "../kubernetes/kinds/kubernetes-addon/resource";
 import type { KubernetesCluster } from "../kubernetes/kubernetes-cluster";
 import { keyedTexts, type Named } from "../kubernetes/render-flannel";
 import { enforcer } from "../kubernetes/policy-enforcer";
+import { Connections } from "./kinds/connections/resource";
 import { Enforcement } from "./kinds/enforcement/resource";
 import { unit, unitText } from "./node-rules";
 import { planPolicies } from "./plan";
@@ -29,7 +30,7 @@ export interface NetworkPoliciesArgs {
  * The enforcement of NetworkPolicies, and the policies of releases.
  *
  * Creates: a Service with packet filter rules on each node; an Addon with kube-network-policies; an Enforcement for each
- * node; an Addon with the policies of each isolated release.
+ * node; the Connections; an Addon with the policies of each isolated release.
  *
  * Delete leaves no rule on the nodes, and keeps the releases and their namespaces.
  */
@@ -55,6 +56,21 @@ export class NetworkPolicies extends pulumi.ComponentResource {
       return { cluster: site.name, addon, members, objects, order: Object.keys(objects) };
     };
 
+    const plans = planPolicies(site);
+    const { podNetwork, serviceNetwork } = site.kubernetes!;
+    const checked = new Connections(
+      name,
+      {
+        isolated: plans.map(({ release }) => release).sort(),
+        policies: collapsed(plans),
+        namespaces: Object.fromEntries(
+          site.releases.map((release) => [release.name, release.namespace]),
+        ),
+        workers: collapsed(withRole(site, "worker").map((host) => hosts[host.name]!.access)),
+        clusterNetworks: [podNetwork, serviceNetwork],
+      },
+      after(kubernetes.ready),
+    );
     const units = nodes.map(
       ({ host, access }) =>
         new Service(`${name}-${host.name}`, { access, unit, unitText }, after(kubernetes.ready)),
@@ -71,15 +87,15 @@ export class NetworkPolicies extends pulumi.ComponentResource {
       ({ host, access }) => new Enforcement(`${name}-${host.name}`, { access }, after([daemons])),
     );
     // An Addon for each release, so that one that is removed or moved keeps its policy until its pods are gone.
-    const policies = planPolicies(site).map(
+    const policies = plans.map(
       (plan) =>
         new Addon(
           `${name}-${plan.release}`,
           {
-            ...inputsOf(policiesName(plan), renderPolicies(plan, site.kubernetes!.podNetwork)),
+            ...inputsOf(policiesName(plan), renderPolicies(plan, podNetwork)),
             members: collapsed(members),
           },
-          after([daemons]),
+          after([daemons, checked]),
         ),
     );
 

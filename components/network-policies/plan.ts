@@ -8,19 +8,23 @@ import {
 } from "../../inventory/network";
 import { isNode, type Site } from "../../inventory/site";
 import { exposedPorts, servicesAtAddress } from "../ports/exposed-ports";
+import { portsLeftOut } from "../ports/logins";
 import type { ComponentFault } from "../refuse";
-import type { ContainerPort } from "../releases/containers/containers";
+import { isIsolatedChart, isLabelledChart } from "../releases/charts/isolation";
+import { chartLabel } from "../releases/charts/post-render";
+import { type ContainerPort, releaseLabel } from "../releases/containers/containers";
 import { enforcer } from "../kubernetes/policy-enforcer";
 import { isReleaseName } from "../releases/schema/network-policy";
 import type { Release } from "../releases/schema";
 import { homeNetworks } from "../host/home-networks";
+import { admittedEndpoints, type Endpoint, endpointsClosedByPolicy } from "./host-ports";
 import { isPublicRelease } from "./public-release";
 
 /** The pods of a release. */
 export type ReleasePods = { readonly namespace: string } & (
   | { readonly release: string }
   | {
-      /** A chart need not label its pods, so they are those of its namespace that belong to none of these releases. */
+      /** Hooks and operators get no label from Croft, so they are those of its namespace that belong to none of these releases. */
       readonly others: readonly string[];
     }
 );
@@ -29,8 +33,8 @@ export type ReleasePods = { readonly namespace: string } & (
 export interface PolicyPlan {
   readonly release: string;
   readonly namespace: string;
-  /** @default absent: it is from images, and its pods are selected by their label */
-  readonly wholeNamespace?: true;
+  /** The labels of its pods. None for a chart that has its namespace to itself. */
+  readonly labels: Readonly<Record<string, string>>;
   /** Its pods with `network: host`, to which no policy applies. */
   readonly hostPods: readonly string[];
   /** May connect on any port. The release itself comes first. */
@@ -48,6 +52,8 @@ export interface PolicyPlan {
   readonly exposed: Readonly<Record<string, readonly ContainerPort[]>>;
   /** @default absent: it is private, or has `toHome`, and may connect to anything */
   readonly egress?: EgressPlan;
+  /** For one without `egress`, the TCP ports that it may not connect to, by CIDR. @default absent: none */
+  readonly closedPorts?: Readonly<Record<string, readonly number[]>>;
 }
 
 /** What a public release may connect to, besides the cluster's DNS. */
@@ -60,6 +66,8 @@ export interface EgressPlan {
   readonly networks: readonly string[];
   /** The addresses at which the web apps are served, CIDR. @default absent: it may not connect to them */
   readonly webApps?: readonly string[];
+  /** The ports of monitoring, whose address is a CIDR. @default absent: it may not connect to them */
+  readonly endpoints?: readonly Endpoint[];
   /** Whether it may connect to Traefik's entry point for the tunnel. @default absent: it is not the connector */
   readonly toTunnel?: true;
 }
@@ -72,17 +80,12 @@ export function planPolicies(site: Site): PolicyPlan[] {
 }
 
 export function isIsolated(site: Site, release: Release): boolean {
-  const { networkPolicies = false, chartPolicies = false } = site.kubernetes ?? {};
+  const { networkPolicies = false } = site.kubernetes ?? {};
   return release.programs
     ? networkPolicies &&
         release.programs.some(({ name, pod, hostNetwork }) => name === pod && !hostNetwork)
-    : chartPolicies && hasOwnNamespace(site, release) && !usesHostNetwork(release);
+    : isIsolatedChart(site, release);
 }
-
-/** A chart need not label its pods, so its policy selects all pods of the namespace. */
-export const hasOwnNamespace = ({ releases }: Site, { name, namespace }: Release): boolean =>
-  !/^(default$|kube-|croft-)/.test(namespace) &&
-  !releases.some((other) => other.namespace === namespace && other.name !== name);
 
 const usesHostNetwork = (release: Release) =>
   hostPodsOf(release).length > 0 || release.rendering?.facts?.usesHostNetwork === true;
@@ -95,15 +98,44 @@ function planPolicy(site: Site, release: Release): PolicyPlan {
   return {
     release: name,
     namespace,
-    ...(!release.programs && { wholeNamespace: true }),
+    labels: labelsOf(site, release),
     hostPods: hostPodsOf(release),
     clients: clients.map((client) => podsOf(site, client)),
     fromTraefik: site.web !== undefined,
     fromNodes: !release.programs || clients.some(usesHostNetwork),
     ...(metricsPorts.length > 0 && { metricsPorts }),
-    exposed: exposedOf(release),
-    ...(isConfined && { egress: planEgress(site, release) }),
+    exposed: exposedOf(site, release),
+    ...(isConfined ? { egress: planEgress(site, release) } : planClosedPorts(site, release)),
   };
+}
+
+function labelsOf(site: Site, release: Release): PolicyPlan["labels"] {
+  if (release.programs) return { [releaseLabel]: release.name };
+  return isLabelledChart(site, release) ? { [chartLabel]: release.name } : {};
+}
+
+/** Pods have addresses of one family. A host's address may also be a name, which no policy can hold. */
+function isForPods({ kubernetes }: Site, network: string): boolean {
+  const familyOf = (cidr: string) => parseNetwork(cidr)?.address.kind();
+  return familyOf(network) === familyOf(kubernetes!.podNetwork);
+}
+
+const asBlocks = (site: Site, endpoints: readonly Endpoint[]): Endpoint[] =>
+  endpoints
+    .map(({ address, port }) => ({ address: asNetwork(address), port }))
+    .filter(({ address }) => isForPods(site, address));
+
+function planClosedPorts(site: Site, { name }: Release): Pick<PolicyPlan, "closedPorts"> {
+  const endpoints = asBlocks(site, endpointsClosedByPolicy(site, name));
+  if (endpoints.length === 0) return {};
+  const closedPorts: Record<string, number[]> = {};
+  for (const { address, port } of endpoints)
+    // Each node has addresses in the pod network too.
+    for (const block of [address, site.kubernetes!.podNetwork])
+      closedPorts[block] = [...new Set([...(closedPorts[block] ?? []), port])].sort(
+        (a, b) => a - b,
+      );
+  return { closedPorts };
 }
 
 /** In name order, so that reordering the inventory changes nothing. */
@@ -122,7 +154,7 @@ function podsOf({ releases }: Site, { name, namespace, programs }: Release): Rel
   return { namespace, others: sorted(others.map((other) => other.name)) };
 }
 
-function exposedOf(release: Release): PolicyPlan["exposed"] {
+function exposedOf(site: Site, release: Release): PolicyPlan["exposed"] {
   const { name, address, programs = [] } = release;
   const atAddress = address === undefined ? [] : servicesAtAddress(name, release);
   const exposed: Record<string, ContainerPort[]> = {};
@@ -130,7 +162,10 @@ function exposedOf(release: Release): PolicyPlan["exposed"] {
     const isExposed = ({ port, protocol }: ContainerPort) =>
       protocol === "TCP" &&
       exposedPorts(name, release).some((it) => it.service === container && it.servicePort === port);
-    const open = atAddress.includes(container) ? ports : ports.filter(isExposed);
+    const leftOut = portsLeftOut(site, release, container);
+    const isAtAddress = ({ port, protocol }: ContainerPort) =>
+      atAddress.includes(container) && (protocol !== "TCP" || !leftOut.includes(port));
+    const open = ports.filter((port) => isAtAddress(port) || isExposed(port));
     if (open.length > 0 && !hostPodsOf(release).includes(pod)) (exposed[pod] ??= []).push(...open);
   }
   return exposed;
@@ -146,10 +181,9 @@ function planEgress(site: Site, release: Release): EgressPlan {
     .filter(({ networkPolicy }) => networkPolicy?.from?.includes(release.name))
     .map(({ name }) => name);
   const releases = [release, ...named(site, [...servers, ...to.filter(isReleaseName)])];
-  // Pods have addresses of one family. A host's address may also be a name, which no policy can hold.
-  const family = parseNetwork(podNetwork)!.address.kind();
+  const endpoints = asBlocks(site, admittedEndpoints(site, release.name));
   const blocks = (written: readonly string[]) =>
-    sorted(written.map(asNetwork).filter((it) => parseNetwork(it)?.address.kind() === family));
+    sorted(written.map(asNetwork).filter((network) => isForPods(site, network)));
   const local = [...homeNetworks(site), ...otherLocalNetworks, podNetwork, serviceNetwork];
   const addresses = site.hosts.map(({ address }) => address);
   // A rented server has a public address. One that is in a local network would only make the policy change with the hosts.
@@ -161,6 +195,7 @@ function planEgress(site: Site, release: Release): EgressPlan {
     releases: releases.map((other) => podsOf(site, other)),
     closed,
     networks: blocks(to),
+    ...(endpoints.length > 0 && { endpoints }),
     ...(toWebApps && site.web && { webApps: blocks([...entrances, virtualIp ?? []].flat()) }),
     ...(site.web?.tunnel === release.name && { toTunnel: true }),
   };

@@ -11,39 +11,24 @@ import { isPublicRelease } from "./public-release";
 
 function policyFindings(draft: Draft): Finding[] {
   const { kubernetes, releases = {} } = draft.inventory;
-  // Either may have been meant to turn the policies on.
-  const isUndecided = draft.isRefused(["defaults"]) || draft.isRefused(["kubernetes"]);
   return Object.entries(releases).flatMap(([name, release = {}]) => {
     const path: Path = ["releases", name, "networkPolicy"];
-    const isIneffective = release.networkPolicy !== undefined && !isUndecided;
-    if (release.chart !== undefined && !kubernetes?.chartPolicies)
+    if (release.chart !== undefined && kubernetes?.chartPolicies === false)
       return found(
         path,
-        isIneffective &&
-          "has no effect on a chart; add `chartPolicies: true` to `kubernetes`, or remove this",
+        release.networkPolicy !== undefined &&
+          "has no effect on a chart; remove `chartPolicies: false` from `kubernetes`, or remove this",
       );
     const faults = nameFindings(draft, name, release, path);
     if (faults.length > 0) return faults;
-    if (kubernetes?.networkPolicies) return egressWarnings(draft, name, release, path);
+    if (kubernetes?.networkPolicies !== false) return egressWarnings(draft, name, release, path);
     // Only a warning, so that the option can be turned off for a while.
-    const isOff = kubernetes !== undefined && !draft.isRefused(["kubernetes", "networkPolicies"]);
     return warned(
       path,
-      isIneffective &&
-        isOff &&
-        "has no effect, since no release is isolated; add `networkPolicies: true` to `kubernetes`, or remove this",
+      release.networkPolicy !== undefined &&
+        "has no effect, since no release is isolated; remove `networkPolicies: false` from `kubernetes`, or remove this",
     );
   });
-}
-
-function settingFindings({ inventory: { kubernetes }, isRefused }: Draft): Finding[] {
-  return warned(
-    ["kubernetes", "chartPolicies"],
-    kubernetes?.chartPolicies === true &&
-      !kubernetes.networkPolicies &&
-      !isRefused(["kubernetes", "networkPolicies"]) &&
-      "has no effect alone; add `networkPolicies: true` to `kubernetes`, or remove this",
-  );
 }
 
 const warned = (path: Path, reason: string | false): Finding[] =>
@@ -109,9 +94,5 @@ function egressWarnings(draft: Draft, name: string, release: DraftRelease, path:
 }
 
 export const networkPoliciesValidation: LayerValidation = {
-  findings: (draft) => [
-    ...settingFindings(draft),
-    ...policyFindings(draft),
-    ...connectorFindings(draft),
-  ],
+  findings: (draft) => [...policyFindings(draft), ...connectorFindings(draft)],
 };

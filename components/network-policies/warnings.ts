@@ -2,7 +2,7 @@
 import type { Site } from "../../inventory/site";
 import type { Release } from "../releases/schema";
 import { leavesOf } from "../releases/upgrade/versions";
-import { hasOwnNamespace, isIsolated, planPolicies } from "./plan";
+import { isIsolated, planPolicies } from "./plan";
 
 /** For each release whose settings name a Service of another that does not admit it. */
 export function blockedWarnings(site: Site): string[] {
@@ -56,12 +56,7 @@ export function openChartWarnings(site: Site): string[] {
   return site.releases
     .filter(({ programs }) => programs === undefined)
     .flatMap((release) => {
-      const { name, namespace, rendering } = release;
-      if (!hasOwnNamespace(site, release))
-        return (
-          `releases.${name} is not isolated, since the namespace ${namespace} is not its own; if it is not installed yet, give it another \`namespace\`. ` +
-          "An installed chart would not find its data there."
-        );
+      const { name, rendering } = release;
       if (!isIsolated(site, release))
         return `releases.${name} is not isolated, since one of its pods has \`hostNetwork\`; if it can do without, turn that off in \`values\``;
       return (rendering?.facts?.openPolicies ?? []).map(

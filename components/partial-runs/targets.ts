@@ -15,6 +15,7 @@ export const ownTargets = ({ name, programs = [] }: Release): string[] => [
 /** Whatever has an entry for each release, and the components in which its own resources may be the first. */
 export const sharedTargets: readonly string[] = [
   "**:AppliedSite::*",
+  "**:Connections::*",
   ...["Files", "Packages", "Firewall"].map((kind) => `**:ManagedHost$croft:host:${kind}::*`),
   ...[
     "Backups",

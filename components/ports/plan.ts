@@ -3,6 +3,7 @@ import { sha256 } from "../../provider/text";
 import type { ComponentFault } from "../refuse";
 import { planAddresses } from "../service-addresses/plan";
 import { exposedPorts, servicesAtAddress } from "./exposed-ports";
+import { bypassingPorts, portsLeftOut } from "./logins";
 
 /** A Service that Croft adds to route traffic from outside the cluster to the pods behind one of the release's own. */
 export type ServicePlan = { readonly service: string } & (
@@ -11,9 +12,13 @@ export type ServicePlan = { readonly service: string } & (
       readonly ports: Readonly<Record<string, number>>;
       /** Mesh addresses. */
       readonly nodes: readonly string[];
+      /** The exposed ports that lead around a login. @default absent: none */
+      readonly withoutLogin?: readonly number[];
     }
   | {
       readonly address: string;
+      /** The TCP ports that it leaves out, since they are behind a login. @default absent: none */
+      readonly except?: readonly number[];
       /** @default absent: "Cluster" */
       readonly externalTrafficPolicy?: "Local";
       /** With "Local", the nodes from which a pod cannot serve the address. @default absent: none */
@@ -29,15 +34,29 @@ export function planServices(
   const { name, address } = release;
   const nodes = site.hosts.filter(isNode).map(({ meshAddress }) => meshAddress);
   const exposed = exposedPorts(name, release).filter(({ nodePort }) => nodePort === undefined);
+  const bypassing = bypassingPorts(site, release).map(({ port }) => port);
   const planned: Record<string, ServicePlan> = {};
   for (const { service } of exposed) {
     const its = exposed.filter((other) => other.service === service);
     const ports = Object.fromEntries(its.map(({ port, servicePort }) => [port, servicePort]));
-    planned[nameOf("ports", service)] = { service, ports, nodes };
+    const withoutLogin = bypassing.filter((port) => port in ports);
+    planned[nameOf("ports", service)] = {
+      service,
+      ports,
+      nodes,
+      ...(withoutLogin.length > 0 && { withoutLogin }),
+    };
   }
   if (address !== undefined)
-    for (const service of servicesAtAddress(name, release))
-      planned[nameOf("address", service)] = { service, address, ...policyOf(site, release) };
+    for (const service of servicesAtAddress(name, release)) {
+      const except = portsLeftOut(site, release, service);
+      planned[nameOf("address", service)] = {
+        service,
+        address,
+        ...(except.length > 0 && { except }),
+        ...policyOf(site, release),
+      };
+    }
   return planned;
 }
 
@@ -46,7 +65,17 @@ export function openingsOf(planned: Readonly<Record<string, ServicePlan>>): stri
   return Object.values(planned).flatMap((plan) =>
     "address" in plan
       ? `the ports of ${plan.service} at ${plan.address}`
-      : Object.keys(plan.ports).map((port) => `port ${port}`),
+      : Object.keys(plan.ports).map(
+          (port) =>
+            `port ${port}${plan.withoutLogin?.includes(Number(port)) ? ", without the login" : ""}`,
+        ),
+  );
+}
+
+/** What an address leaves out: "port 80 at 192.168.1.240". */
+export function closingsOf(planned: Readonly<Record<string, ServicePlan>>): string[] {
+  return Object.values(planned).flatMap((plan) =>
+    "address" in plan ? (plan.except ?? []).map((port) => `port ${port} at ${plan.address}`) : [],
   );
 }
 
@@ -54,26 +83,6 @@ function policyOf(site: Site, { externalTrafficPolicy }: Site["releases"][number
   if (externalTrafficPolicy === undefined) return {};
   const { away } = planAddresses(site)!;
   return { externalTrafficPolicy, ...(away.length > 0 && { away }) };
-}
-
-/**
- * A hash that changes whenever the release's own Services may have. Existing sites have it in their state, so what is hashed
- * must keep its form: a single route is `page`, and newer fields that no Service depends on are left out.
- */
-export function fingerprintOf(
-  { pages, ...release }: Site["releases"][number],
-  chartDigest: string | undefined,
-): string {
-  const routes = pages.map((it) => ({ ...it, from: undefined, login: undefined }));
-  const page = routes.length > 1 ? routes : routes[0];
-  const programs = release.programs?.map((it) => ({
-    ...it,
-    sysctls: undefined,
-    sidecar: undefined,
-  }));
-  return sha256(
-    JSON.stringify([{ ...release, networkPolicy: undefined, programs, page }, chartDigest]),
-  ).slice(0, 12);
 }
 
 /** A DNS label, however long the Service's is. */

@@ -4,8 +4,9 @@ import { type Site, withRole } from "../../inventory/site";
 import type { ManagedHost } from "../host/managed-host";
 import { refuse } from "../refuse";
 import type { ChartFiles } from "../releases/charts/files";
+import { fingerprintOf } from "../migrations/digests";
 import { Entrances } from "./kinds/entrances/resource";
-import { fingerprintOf, missingServiceFaults, planServices } from "./plan";
+import { missingServiceFaults, planServices } from "./plan";
 
 export interface PortsArgs {
   readonly site: Site;

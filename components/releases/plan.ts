@@ -72,9 +72,7 @@ export function chartDigests(
 }
 
 /**
- * The releases in the inventory's order, except that those named in an `after` move up before it. Unless they are installed
- * in parallel, each also waits for the one before: it may use what that installs (custom resources, an ingress class), and
- * charts do not declare that.
+ * The releases in the inventory's order, except that those named in an `after` move up before it.
  *
  * @param digests hex SHA-256 of the project's own charts by release name. It becomes the value `global.chartDigest`, which
  *   no template reads, so that an edited chart shows as a difference in the preview
@@ -82,20 +80,16 @@ export function chartDigests(
 export function planReleases(
   releases: readonly ChartRelease[],
   digests: Readonly<Record<string, string>>,
-  parallel: boolean,
 ): readonly ReleasePlan[] {
-  return inOrder(releases).map((release, position, ordered) => {
-    const before = parallel ? undefined : ordered[position - 1];
-    return {
-      name: release.name,
-      namespace: release.namespace,
-      chart: release.chart,
-      values: withChartDigest(release.values, digests[release.name]),
-      ...(release.secretsOf && { secretsOf: release.secretsOf }),
-      ...(release.registries && { registries: release.registries }),
-      after: before === undefined ? (release.after ?? []) : [before.name],
-    };
-  });
+  return inOrder(releases).map((release) => ({
+    name: release.name,
+    namespace: release.namespace,
+    chart: release.chart,
+    values: withChartDigest(release.values, digests[release.name]),
+    ...(release.secretsOf && { secretsOf: release.secretsOf }),
+    ...(release.registries && { registries: release.registries }),
+    after: release.after ?? [],
+  }));
 }
 
 /** Each after those that its `after` names, as far as there is no cycle. */

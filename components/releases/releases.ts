@@ -5,7 +5,6 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import type { Host, Site } from "../../inventory/site";
 import { collapsed } from "../../provider/resource";
-import { sha256 } from "../../provider/text";
 import type { Secrets } from "../secrets";
 import { renderContextOf } from "./artifacts";
 import { ChartParts } from "./chart-parts";
@@ -85,8 +84,7 @@ export class Releases extends pulumi.ComponentResource {
       renderContextOf(site, args.artifacts),
     );
     const digests = chartDigests(releases, charts);
-    const limit = site.kubernetes?.parallelReleases;
-    const plans = planReleases(releases, digests, limit !== undefined);
+    const plans = planReleases(releases, digests);
     super(Releases.type, name, {}, opts);
 
     for (const text of [
@@ -106,7 +104,7 @@ export class Releases extends pulumi.ComponentResource {
       parent: this,
       dependsOn: guarded,
     });
-    const installations = new Installations(limit ?? 1, args.kubeconfig, [
+    const installations = new Installations(site.kubernetes!.parallelReleases, args.kubeconfig, [
       ...secretValues.values(),
       ...registryPasswords(site, args.secrets),
     ]);
@@ -208,9 +206,9 @@ export class Releases extends pulumi.ComponentResource {
             namespace: plan.namespace,
             kubeconfig: pulumi.secret(args.kubeconfig),
             versions,
-            revision: isChart
-              ? pulumi.jsonStringify(values).apply(sha256)
-              : helm.status.revision.apply((revision) => revisionName(plan.namespace, revision)),
+            revision: helm.status.revision.apply((revision) =>
+              revisionName(plan.namespace, revision),
+            ),
             timeoutSeconds: !isChart && timeout,
             upgrade: collapsed(upgrade),
             secrets,

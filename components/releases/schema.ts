@@ -27,6 +27,8 @@ import { type Page, pageField, pagesOf } from "./schema/page";
 export interface Release extends Reach, ChartSettings {
   readonly name: string;
   readonly namespace: string;
+  /** Whether it is a chart that does not write its `namespace`. @default absent: it is not */
+  readonly hasImpliedNamespace?: true;
   /** Path of a chart directory or .tgz, relative to the project. @default absent: it has `programs` */
   readonly chart?: string;
   /** The folder of plain manifests that `withRenderedCharts` has made this chart from. @default absent: none */
@@ -53,8 +55,6 @@ export interface Release extends Reach, ChartSettings {
   readonly after?: readonly string[];
 }
 
-const defaults = { namespace: "default" } as const;
-
 const chart = text((value) => {
   if (!isChartUrl(value)) return relativePath.safeParse(value).error?.issues[0]?.message;
   // The value may contain a password, so the messages do not repeat it.
@@ -78,10 +78,9 @@ const release = z
     namespace: dnsLabel
       .optional()
       .describe(
-        "Namespace to install the release into; it is created if it does not exist. For a release from images, the " +
-          "default is the release's name.",
+        "Namespace to install the release into; it is created if it does not exist. The default is the release's name.",
       )
-      .meta({ default: defaults.namespace }),
+      .meta({ examples: ["wiki"] }),
     chart: chart
       .optional()
       .describe(
@@ -150,7 +149,7 @@ export const releasesSection = section(
   named(release)
     .optional()
     .describe(
-      "Helm releases, by name (at most 53 characters). They are installed in this order, unless `kubernetes.parallelReleases` is set.",
+      "Helm releases, by name (at most 53 characters). One waits for another only if it says `after`.",
     ),
   /** In the order in which they are written. */
   (releases = {}): readonly Release[] => Object.entries(releases).map(releaseOf),
@@ -173,6 +172,7 @@ function releaseOf([name, release]: [string, ReleaseConfig]): Release {
   return {
     name,
     namespace: namespaceOf(name, release),
+    ...(chart !== undefined && release.namespace === undefined && { hasImpliedNamespace: true }),
     ...(chart === undefined
       ? { programs: containersOf(name, release) }
       : { ...chartOf(chart, version), ...chartSettingsOf(name, release) }),
@@ -187,12 +187,9 @@ function releaseOf([name, release]: [string, ReleaseConfig]): Release {
   };
 }
 
-/** Containers have names like "db", which would collide in a shared namespace. */
-export function namespaceOf(
-  name: string,
-  { namespace, chart }: Pick<ReleaseConfig, "namespace" | "chart">,
-): string {
-  return namespace ?? (chart === undefined ? name : defaults.namespace);
+/** Containers have names like "db", which would collide in a shared namespace, and a chart is best isolated in its own. */
+export function namespaceOf(name: string, { namespace }: Pick<ReleaseConfig, "namespace">): string {
+  return namespace ?? name;
 }
 
 function containersOf(release: string, config: ReleaseConfig): Container[] {

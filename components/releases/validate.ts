@@ -24,6 +24,7 @@ function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding
     ...(releases.length === 0 ? [] : workerFindings(draft, "releases", "releases need a cluster")),
     ...containerFindings(draft),
     ...orderFindings(draft),
+    ...parallelFindings(draft),
     ...releases.flatMap(([name, release]) => {
       const path: Path = ["releases", name];
       return [
@@ -34,6 +35,22 @@ function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding
       ];
     }),
   ];
+}
+
+/** A chart may need what another installs, such as CRDs, and does not declare that. */
+function parallelFindings({
+  inventory: { kubernetes, releases = {} },
+  hasRefused,
+}: Draft): Finding[] {
+  return found(
+    ["kubernetes", "parallelReleases"],
+    kubernetes !== undefined &&
+      kubernetes.parallelReleases === undefined &&
+      !hasRefused(["kubernetes"]) &&
+      Object.values(releases).some((release) => release?.chart !== undefined) &&
+      "is missing; write a line like `parallelReleases: 2`. Releases do not wait for each other, so give `after` to each that needs " +
+        "the CRDs or the storage of a chart",
+  );
 }
 
 function settingFindings(
@@ -48,17 +65,11 @@ function settingFindings(
         !isRefused([...path, "chart"]) &&
         "is for releases with a `chart`; remove this",
     );
-  const isServed =
-    inventory.web?.chartIngresses === true ||
-    isRefused(["web"]) ||
-    isRefused(["defaults"]) ||
-    isRefused(["web", "chartIngresses"]);
+  const isServed = inventory.web !== undefined || isRefused(["web"]);
   return [
     ...found(
       [...path, "ingressFrom"],
-      ingressFrom &&
-        !isServed &&
-        "has no effect without `chartIngresses: true` in `web`; add that, or remove this",
+      ingressFrom && !isServed && "has no effect without a `web` section; add that, or remove this",
     ),
     ...found(
       [...path, "metrics"],

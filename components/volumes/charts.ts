@@ -24,10 +24,9 @@ export const canProvision = (site: Site): boolean =>
 export const isServedByRelease = ({ releases }: Site, className: string | undefined): boolean =>
   releases.some(({ rendering }) => rendering?.facts?.storageClasses.includes(className ?? null));
 
-/** Where a chart's claims are local; undefined if they are not. A site that serves them in another way has to ask for it. */
+/** Where a chart's claims are local; undefined if they are not. */
 export function localPlaceOf(site: Site, { chart, host, disk }: Release): LocalPlace | undefined {
-  const { defaultHost, localCharts = !canProvision(site) && !isServedByRelease(site, undefined) } =
-    site.volumes ?? {};
+  const { defaultHost, localCharts = true } = site.volumes ?? {};
   const chosen = host ?? (localCharts || disk ? defaultHost : undefined);
   return chart && chosen ? { host: chosen, ...(disk && { disk }) } : undefined;
 }

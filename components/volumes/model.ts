@@ -194,7 +194,7 @@ function planVolumesOf(site: Site): Volume[] {
 function onlyNodeOf(site: Site, release: Release): string | undefined {
   const workers = withRole(site, "worker");
   if (workers.length === 1) return workers[0]!.name;
-  return site.volumes?.colocate && localVolumesOf(site, release)[0]?.host;
+  return site.volumes?.defaultHost && localVolumesOf(site, release)[0]?.host;
 }
 
 const holdsDatabase = (mountPath: string, pgdata: unknown) =>

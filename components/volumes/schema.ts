@@ -10,10 +10,8 @@ export interface Volumes {
   readonly erase: readonly string[];
   /** The containers have it as `local` and `host` already. @default absent: volumes are not local by default */
   readonly defaultHost?: string;
-  /** As written. @default absent: see `localPlaceOf` */
-  readonly localCharts?: boolean;
-  /** Releases from images have it as `host` already. @default absent: pods without a local volume run on any worker */
-  readonly colocate?: true;
+  /** @default absent: the claims of charts are on the `defaultHost` too */
+  readonly localCharts?: false;
   /** Claims, paths, pods and containers whose data may be left behind, sorted. @default absent: none */
   readonly abandon?: readonly string[];
 }
@@ -55,24 +53,16 @@ const schema = z
       .optional()
       .describe(
         "Makes the volumes of releases from images [local](volumes.md#local-volumes), unless they say `local: false`. A container " +
-          "with such a volume and without a `host` runs on this worker.",
+          "with such a volume and without a `host` runs on this worker, and the release's other containers run beside it.",
       )
       .meta({ examples: ["node1"] }),
     localCharts: z
       .boolean()
       .optional()
       .describe(
-        "Whether the [claims of charts](volumes.md#the-claims-of-charts) are local volumes on the `defaultHost` too. By default they are " +
-          "only on a site with several nodes and no shared filesystem.",
+        "Whether the [claims of charts](volumes.md#the-claims-of-charts) are local volumes on the `defaultHost` too.",
       )
-      .meta({ examples: [true] }),
-    colocate: z
-      .boolean()
-      .optional()
-      .describe(
-        "Whether a release's other containers run on the host of its local volumes, so that it needs only that machine. It requires `defaultHost`.",
-      )
-      .meta({ default: false, examples: [true] }),
+      .meta({ default: true, examples: [false] }),
     erase: z
       .array(claim)
       .optional()
@@ -103,8 +93,7 @@ export const volumesSection = section(
       class: volumes.class ?? volumesDefaults.class,
       erase: [...(volumes.erase ?? [])].sort(),
       ...(volumes.defaultHost && { defaultHost: volumes.defaultHost }),
-      ...(volumes.localCharts !== undefined && { localCharts: volumes.localCharts }),
-      ...(volumes.colocate && { colocate: true }),
+      ...(volumes.localCharts === false && { localCharts: false }),
       ...(volumes.abandon && { abandon: [...volumes.abandon].sort() }),
     },
 );

@@ -76,9 +76,7 @@ function settingFindings({ inventory: { volumes }, hosts, isRefused }: Draft): F
   if (volumes?.defaultHost !== undefined || isRefused(["volumes", "defaultHost"])) return [];
   const worker = hosts.find(({ roles }) => roles.includes("worker"))?.name ?? "node1";
   const reason = `has no effect without a line like \`defaultHost: ${worker}\`; add that, or remove this`;
-  return (["localCharts", "colocate"] as const).flatMap((field) =>
-    volumes?.[field] ? { path: ["volumes", field], reason } : [],
-  );
+  return volumes?.localCharts ? [{ path: ["volumes", "localCharts"], reason }] : [];
 }
 
 export const volumesValidation: LayerValidation = {

@@ -38,7 +38,7 @@ export const accessFields = {
       "Who may visit the web apps of releases, unless a `page` has its own `from`. `home`: only the home network and " +
         "the mesh. `internet`: everybody. It does not apply to `pages`.",
     )
-    .meta({ default: "internet", examples: ["home"] }),
+    .meta({ default: "home", examples: ["internet"] }),
   homeNetworks: z
     .array(network("100.64.0.0/10"))
     .optional()

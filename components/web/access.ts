@@ -1,17 +1,6 @@
 import type { DraftHost } from "../../inventory/draft";
 import { isPrivate, isPublic, parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";
-import { isPublicWebApp } from "../releases/schema/page";
-
-/** Whether `from: home` applies to any web app, or to those of releases that will be added. */
-export function usesFromHome({ web, releases }: Site): boolean {
-  const routes = [{}, ...releases.flatMap(({ pages }) => pages), ...(web?.pages ?? [])];
-  return (
-    web?.startPage === true ||
-    web?.chartIngresses === true ||
-    routes.some((route) => !isPublicWebApp(web, route))
-  );
-}
 
 /** What a site or a draft says about its connection to the internet. */
 interface Connection {

@@ -5,6 +5,7 @@ import { Artifact } from "../../provider/kinds/artifact/resource";
 import { File } from "../../provider/kinds/file/resource";
 import type { ManagedHost } from "../host/managed-host";
 import type { Secrets } from "../secrets";
+import { dnsClientAliases } from "../migrations/aliases";
 import { dnsVariablesIn } from "./dns-variables";
 import { EarlyCertificate } from "./kinds/early-certificate/resource";
 import type { WantedCertificate } from "./live/acme/inputs";
@@ -41,9 +42,7 @@ export class DnsChallenge extends pulumi.ComponentResource {
     const { site, hosts, artifacts, secrets } = args;
     const controlPlanes = withRole(site, "control-plane").map((host) => hosts[host.name]!);
     const content = pulumi.secret(pulumi.all(dnsVariablesIn(secrets)).apply(renderVariables));
-    // Where the states of Croft 0.4.0 and older have them.
-    const web = pulumi.createUrn(name, "croft:web:Web", opts.parent);
-    const aliases = [{ parent: pulumi.createUrn(name, "croft:web:AcmeCertificates", web) }];
+    const aliases = dnsClientAliases(name, opts.parent);
     const clients = controlPlanes.flatMap(({ host, access, ready }) => {
       const within = { parent: this, aliases, dependsOn: [...ready] };
       const { version, ...archive } = foundArtifact(artifacts, "lego", host.architecture);

@@ -14,7 +14,6 @@ import {
   type Login,
   type Page,
 } from "../releases/schema/page";
-import { usesFromHome } from "./access";
 import type { Authentication } from "./access-schema";
 import { logins, providersManual } from "./dns-providers";
 import { isRestricted, priorityOf } from "./priority";
@@ -87,7 +86,7 @@ export interface WebPlan {
   /** @default absent: the site has none */
   readonly startPage?: Route;
   /** @default absent: Traefik reads no files */
-  readonly outside?: OutsidePlan;
+  readonly outside: OutsidePlan;
   /** @default absent: no web app has a login */
   readonly authentication?: Authentication;
   /** The ACME CA that issues the certificates, and where its challenges come in. @default absent: the site's own CA */
@@ -110,7 +109,6 @@ export function planWeb(site: Site): WebPlan | undefined {
   const usesVirtualIp =
     virtualHosts.length > 0 && virtualHosts.every((host) => entryHosts.includes(host));
   const { authentication } = web;
-  const readsFiles = (web.pages ?? authentication) !== undefined || usesFromHome(site);
   const routes = site.releases.flatMap((release) => routesOf(release, web));
   const charts = site.releases.filter(({ programs }) => programs === undefined);
   const ofCharts = charts.flatMap((release) => chartRoutes(site, release));
@@ -122,14 +120,12 @@ export function planWeb(site: Site): WebPlan | undefined {
     guarded: charts.flatMap((release) => routesOf(release, web)).filter(isRestricted),
     certified: certifiedApps(site.releases, web.domain),
     ...(web.startPage && { startPage: { host: web.domain, from: "home" } }),
-    ...(readsFiles && {
-      outside: {
-        pages: (web.pages ?? []).map((page) => ({ ...page, host: `${page.name}.${web.domain}` })),
-        home: homeNetworks(site),
-        ...(web.startPage && { hasStartPage: true }),
-        ...(web.tunnel && { hasTunnel: true }),
-      },
-    }),
+    outside: {
+      pages: (web.pages ?? []).map((page) => ({ ...page, host: `${page.name}.${web.domain}` })),
+      home: homeNetworks(site),
+      ...(web.startPage && { hasStartPage: true }),
+      ...(web.tunnel && { hasTunnel: true }),
+    },
     ...(authentication && { authentication }),
     ...(web.acme && { acme: { ...web.acme, through: entryHost.meshAddress } }),
   };

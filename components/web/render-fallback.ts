@@ -15,7 +15,7 @@ export function renderFallback({ guarded, acme, outside }: WebPlan) {
     // With ACME, the path of challenges is not redirected to HTTPS. With DNS-01, no other route of Croft takes it.
     [`${routerAnnotation}.entrypoints`]: [
       ...(acme?.dns ? ["http"] : []),
-      ...entryPointsOf(outside?.hasTunnel),
+      ...entryPointsOf(outside.hasTunnel),
     ].join(","),
     [`${routerAnnotation}.priority`]: String(reservedPriority),
     "pulumi.com/skipAwait": "true",

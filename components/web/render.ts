@@ -69,7 +69,7 @@ export function renderTraefik(plan: WebPlan, image: string) {
             runAsGroup: 65532,
             seccompProfile: { type: "RuntimeDefault" },
           },
-          ...(outside && { volumes: [{ name: outsideRoutes.name, ...files }] }),
+          volumes: [{ name: outsideRoutes.name, ...files }],
           containers: [
             {
               name: "traefik",
@@ -83,7 +83,7 @@ export function renderTraefik(plan: WebPlan, image: string) {
                 `--providers.kubernetesingress.ingressendpoint.${parseAddress(front) ? "ip" : "hostname"}=${front}`,
                 // A web app whose pods are down returns 503 and not 404.
                 "--providers.kubernetesingress.allowemptyservices=true",
-                ...(outside ? [`--providers.file.directory=${outsideRoutes.mountPath}`] : []),
+                `--providers.file.directory=${outsideRoutes.mountPath}`,
                 `--entrypoints.http.address=:${ports.http}`,
                 "--entrypoints.http.http.redirections.entrypoint.to=:443",
                 // HTTP-01 challenges arrive over plain HTTP.
@@ -92,7 +92,7 @@ export function renderTraefik(plan: WebPlan, image: string) {
                 "--entrypoints.https.http.tls=true",
                 // Applies to an entire request. The default of a minute cuts off the upload of a video.
                 "--entrypoints.https.transport.respondingtimeouts.readtimeout=12h",
-                ...(outside?.hasTunnel ? tunnelArgs : []),
+                ...(outside.hasTunnel ? tunnelArgs : []),
                 ...(balancers.length === 0
                   ? []
                   : [`--entrypoints.https.proxyprotocol.trustedips=${balancers.join(",")}`]),
@@ -108,7 +108,7 @@ export function renderTraefik(plan: WebPlan, image: string) {
                 readOnlyRootFilesystem: true,
                 capabilities: { drop: ["ALL"] },
               },
-              ...(outside && { volumeMounts: [outsideRoutes] }),
+              volumeMounts: [outsideRoutes],
               // Go does not see the limit, and would let garbage grow beyond it.
               env: [{ name: "GOMEMLIMIT", value: "400MiB" }],
               resources: { requests: { cpu: "50m", memory: "64Mi" }, limits: { memory: "512Mi" } },
@@ -143,12 +143,12 @@ export function outsideApps({
   ofCharts = [],
   certified,
 }: WebPlan): CertifiedApp[] {
-  const taken = [...certified, ...(outside?.pages ?? [])].map(({ host }) => host);
+  const taken = [...certified, ...outside.pages].map(({ host }) => host);
   const hosts = new Set(
     ofCharts.flatMap(({ host, isNamed }) => (isNamed && !taken.includes(host) ? host : [])),
   );
   const all = [
-    ...(outside?.pages ?? []),
+    ...outside.pages,
     ...(startPage ? [{ ...startPage, name: startPageId }] : []),
     // No other id has two dots.
     ...[...hosts].sort().map((host) => ({ name: `chart.host.${host.split(".")[0]}`, host })),

@@ -30,11 +30,7 @@ export interface Web {
   readonly pages?: readonly OutsideWebApp[];
   /** @default absent: it has none */
   readonly startPage?: boolean;
-  /** @default absent: the Ingresses of charts are left as they are */
-  readonly chartIngresses?: true;
-  /** @default absent: they get no login */
-  readonly chartLogins?: true;
-  /** Who may visit the web apps of releases that do not say it themselves. @default absent: everybody */
+  /** Who may visit the web apps of releases that do not say it themselves. @default absent: `home` */
   readonly from?: Audience;
   /** Further networks that count as home, CIDR. @default absent: none */
   readonly homeNetworks?: readonly string[];
@@ -170,25 +166,9 @@ const schema = z
       .optional()
       .describe(
         "A static page at the `domain` itself, for the home network and the mesh only. It links to all web apps, and " +
-          "offers the root certificate of the site's own CA.",
+          "offers the root certificate of the site's own CA. It is on by default, unless the site has a `dnsProvider`.",
       )
-      .meta({ default: false, examples: [true] }),
-    chartIngresses: z
-      .boolean()
-      .optional()
-      .describe(
-        "Serves the [Ingresses of charts](charts.md#a-charts-own-ingress) with a DNS name and a certificate. Each is " +
-          "private unless its release has `ingressFrom: internet`.",
-      )
-      .meta({ default: false, examples: [true] }),
-    chartLogins: z
-      .boolean()
-      .optional()
-      .describe(
-        "With `chartIngresses`, adds the [login](charts.md#logins) to each Ingress of a chart that leads to an application with a " +
-          "`login`, and refuses one that would be served without its protection.",
-      )
-      .meta({ default: false, examples: [true] }),
+      .meta({ examples: [false] }),
     pages: named(backend)
       .optional()
       .describe(
@@ -211,6 +191,12 @@ const schema = z
       "uses ports 80 and 443 on the load balancers and on every worker.",
   );
 
+/** The domain of a site with a `dnsProvider` may have a public website elsewhere. @param web as it is written */
+export const hasStartPage = (web: {
+  readonly startPage?: unknown;
+  readonly dnsProvider?: unknown;
+}) => Boolean(web.startPage ?? web.dnsProvider === undefined);
+
 export const webSection = section(schema.optional(), (web): Web | undefined => {
   if (web === undefined) return undefined;
   const domain = canonical(web.domain);
@@ -226,9 +212,7 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
   const names = {
     domain,
     ...(pages.length > 0 && { pages }),
-    ...(web.startPage && { startPage: true }),
-    ...(web.chartIngresses && { chartIngresses: true as const }),
-    ...(web.chartIngresses && web.chartLogins && { chartLogins: true as const }),
+    ...(hasStartPage(web) && { startPage: true }),
     ...(web.from && { from: web.from }),
     ...(web.homeNetworks && { homeNetworks: web.homeNetworks.map(canonicalNetwork).sort() }),
     ...(web.tunnel !== undefined && { tunnel: web.tunnel }),

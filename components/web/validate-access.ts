@@ -1,10 +1,10 @@
 import type { Draft } from "../../inventory/draft";
 import type { Finding, Path } from "../../inventory/fault";
 import { suggest } from "../../inventory/suggest";
-import { type DraftLogin, type DraftPage, draftPages, hostOfPage } from "../releases/schema/page";
+import { type DraftLogin, type DraftPage, draftPages } from "../releases/schema/page";
 import { hasWayIn } from "./access";
 
-/** Faults of `from` and of logins, and warnings about web apps that are public without saying so. */
+/** Faults of `from` and of logins. */
 export function accessFindings(draft: Draft, isTwin: boolean): Finding[] {
   const { web, releases = {} } = draft.inventory;
   if (web === undefined) return [];
@@ -12,7 +12,7 @@ export function accessFindings(draft: Draft, isTwin: boolean): Finding[] {
   const outside = Object.entries(web.logins ?? {});
   return [
     // A twin has neither the public addresses nor the ACME challenges that show the real site's way in.
-    ...audienceFindings(draft, pages).filter(({ warning }) => warning || !isTwin),
+    ...(isTwin ? [] : audienceFindings(draft, pages)),
     ...pages.flatMap(({ login, at, path }) => loginFindings(draft, login, [...at, "login"], path)),
     ...outside.flatMap(
       ([name, login]) =>
@@ -26,9 +26,8 @@ export function accessFindings(draft: Draft, isTwin: boolean): Finding[] {
 
 function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] {
   const { hosts, inventory, isRefused, rolesKnown } = draft;
-  const { from, certificates, dnsProvider, fromInternet = [], domain, tunnel } = inventory.web!;
+  const { from, certificates, dnsProvider, fromInternet = [], tunnel } = inventory.web!;
   const deciding = [
-    ["defaults"],
     ["mesh"],
     ["mesh", "endpoint"],
     ...["certificates", "dnsProvider", "from", "tunnel"].map((field) => ["web", field]),
@@ -40,31 +39,23 @@ function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] 
   if (!rolesKnown || deciding.some(isRefused)) return [];
   const expectsVisitors =
     (certificates === "letsencrypt" && dnsProvider === undefined) || fromInternet.length > 0;
-  if (!hasWayIn({ hosts, endpoint: inventory.mesh?.endpoint, expectsVisitors, tunnel }))
-    return [
-      ...[{ from, at: ["web"] }, ...pages].map((it) => ({
-        from: it.from,
-        path: [...it.at, "from"],
-      })),
-      ...Object.entries(inventory.releases ?? {}).map(([name, it]) => ({
-        from: it?.ingressFrom,
-        path: ["releases", name, "ingressFrom"],
-      })),
-    ]
-      .filter((it) => it.from === "internet")
-      .map(({ path }) => ({
-        path,
-        reason:
-          "the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; " +
-          "write home, or add `endpoint: home.example.org` to `mesh`",
-      }));
-  if ((from ?? tunnel) !== undefined || domain === undefined) return [];
-  return pages
-    .filter((it) => it.name && it.from === undefined && !isRefused([...it.at, "from"]))
-    .map(({ at, name, path = "/" }) => ({
-      path: [...at, "from"],
-      reason: `is missing, so https://${hostOfPage({ name: name! }, domain)}${path} is open to the internet; write \`from: home\`, or write \`from: internet\``,
-      warning: true,
+  if (hasWayIn({ hosts, endpoint: inventory.mesh?.endpoint, expectsVisitors, tunnel })) return [];
+  return [
+    ...[{ from, at: ["web"] }, ...pages].map((it) => ({
+      from: it.from,
+      path: [...it.at, "from"],
+    })),
+    ...Object.entries(inventory.releases ?? {}).map(([name, it]) => ({
+      from: it?.ingressFrom,
+      path: ["releases", name, "ingressFrom"],
+    })),
+  ]
+    .filter((it) => it.from === "internet")
+    .map(({ path }) => ({
+      path,
+      reason:
+        "the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; " +
+        "write home, or add `endpoint: home.example.org` to `mesh`",
     }));
 }
 

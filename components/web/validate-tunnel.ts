@@ -16,7 +16,6 @@ export function tunnelFindings(draft: Draft): Finding[] {
   const isKnown =
     tunnel === undefined || tunnel in releases || draft.isRefused(["releases", tunnel]);
   const names = Object.keys(releases);
-  const isUndecided = draft.isRefused(["defaults"]) || draft.isRefused(["web", "from"]);
   return [
     ...found(
       ["web", "tunnel"],
@@ -26,8 +25,7 @@ export function tunnelFindings(draft: Draft): Finding[] {
     ...found(
       ["web", "tunnel"],
       tunnel !== undefined &&
-        web.from !== "home" &&
-        !isUndecided &&
+        web.from === "internet" &&
         "would publish every web app that has no `from`; write `from: home` in `web`",
     ),
     ...undeclaredConnectors(draft, tunnel),

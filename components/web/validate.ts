@@ -10,6 +10,7 @@ import {
 import { workerFindings } from "../../inventory/validate/roles";
 import { apex, draftPages } from "../releases/schema/page";
 import { draftContainers, found } from "../releases/validate/drafts";
+import { hasStartPage } from "./schema";
 import { accessFindings } from "./validate-access";
 import { formerDomainFindings } from "./validate-former-domain";
 import { outsideFindings } from "./validate-outside";
@@ -79,7 +80,8 @@ function apexFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
       found(
         [...at, "name"],
         name === apex &&
-          web?.startPage &&
+          web !== undefined &&
+          hasStartPage(web) &&
           "the start page is at the domain itself; write `startPage: false` in `web`, or another name",
       ),
     );

@@ -117,7 +117,7 @@ export class Web extends pulumi.ComponentResource {
     const { authentication } = plan;
     const inNamespace = { ...within, dependsOn: [namespace] };
     const files = [
-      plan.outside && new ConfigMap(name, renderOutside(plan.outside, authentication), inNamespace),
+      new ConfigMap(name, renderOutside(plan.outside, authentication), inNamespace),
       authentication && new Secret(`${name}.login`, loginSecret(site, args.secrets), inNamespace),
     ].filter((file) => file !== undefined);
     // A registry's digest is the same for all architectures.

@@ -1,7 +1,6 @@
 import { z } from "zod";
 import { sections } from "../../components/schema";
-import { defaultFlags, defaultsYear } from "../default-flags";
-import { defaults } from "../defaults";
+import { defaults, defaultsYear } from "../defaults";
 import { sectionSchemas } from "../sections";
 import { artifacts } from "./artifacts";
 import { host, hostClass, neighbour, peer } from "./host";
@@ -15,11 +14,7 @@ export const inventory = z
     site: dnsLabel.describe("Name of the site and of its cluster.").meta({ examples: ["home"] }),
     defaults: z
       .literal(defaultsYear)
-      .optional()
-      .describe(
-        "Turns on [the settings of a new site](security.md#the-defaults-of-2027) in the sections that the inventory has, where they are " +
-          `valid: ${defaultFlags.map(({ field, value }) => `\`${field}: ${value}\``).join(", ")}. A field that you write wins.`,
-      )
+      .describe("The inventory's format, which decides the defaults of all other fields.")
       .meta({ examples: [defaultsYear] }),
     classes: named(hostClass)
       .optional()
@@ -53,7 +48,7 @@ export const inventory = z
         "Whether the hosts [keep the home network out](security.md#firewalls) of the mesh, the pods and the Services. " +
           "A host with `facing: internet` has its own firewall regardless.",
       )
-      .meta({ default: false, examples: [true] }),
+      .meta({ default: true, examples: [false] }),
     ...sectionSchemas(sections),
     artifacts: artifacts.optional(),
     timeServers: z

@@ -47,8 +47,8 @@ const certificates: Decision = (twin, path) => {
   const hasRealProvider = !["", "exec"].includes(twin.text("web", "dnsProvider"));
   if (twin.isInTwin(twin.text("web", "acme", "server")) && !hasRealProvider) return;
   twin.replace(path, "the site's own CA", { certificates: "own" });
-  // Without its provider, `defaults` would give the twin a start page that the site lacks.
-  if (twin.get("web", "dnsProvider") && twin.get("defaults") && !twin.get("web", "startPage"))
+  // Without its provider, the twin would get a start page that the site lacks.
+  if (twin.get("web", "dnsProvider") && !twin.get("web", "startPage"))
     twin.set(["web"], { startPage: false });
   for (const field of ["acme", "email", "dnsProvider", "dnsResolvers"])
     twin.set(["web"], { [field]: undefined });

@@ -62,6 +62,7 @@ function dropRelease(twin: TwinEditor, name: string): void {
   twin.set(["backups", "releases"], { [name]: undefined });
   for (const field of ["after", "networkPolicy.from", "networkPolicy.to"])
     removeFromLists(twin, `releases.*.${field}`, name);
+  removeFromLists(twin, "monitoring.from", name);
 }
 
 function removeFromLists(twin: TwinEditor, pattern: string, item: string): void {

@@ -1,4 +1,4 @@
-import { exampleVersion } from "../../components/kubernetes/schema";
+import { exampleContainerd, exampleVersion } from "../../components/kubernetes/schema";
 import type { Draft, DraftHost } from "../draft";
 import { type Finding, pathText } from "../fault";
 import type { Inventory } from "../schema/inventory";
@@ -52,7 +52,8 @@ export function hasTrafficToBalance({ web, storage, releases = {} }: Draft["inve
 
 /** Everything that a site without a `kubernetes` section must add to get a cluster. */
 export function clusterAdvice(draft: Draft): string {
-  const add = `add \`kubernetes: { version: ${exampleVersion} }\``;
+  const hasCharts = Object.values(draft.inventory.releases ?? {}).some((release) => release?.chart);
+  const add = `add \`kubernetes: { version: ${exampleVersion}, containerd: ${exampleContainerd}${hasCharts ? ", parallelReleases: 2" : ""} }\``;
   const missing = (["control-plane", "worker"] as const).filter(
     (role) => draft.rolesKnown && !draft.hosts.some(({ roles }) => roles.includes(role)),
   );

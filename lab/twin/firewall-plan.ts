@@ -14,6 +14,8 @@ export interface FirewallPlan {
   readonly blocked: readonly string[];
   /** Resolvers, package mirrors and registries, which may be in the home network. */
   readonly allowed: readonly Endpoint[];
+  /** Whether their pods may connect to the internet too. */
+  readonly arePodsOnline: boolean;
 }
 
 /**
@@ -25,6 +27,7 @@ export function planFirewall(
   network: TwinNetwork,
   resolvers: string,
   sources: string,
+  env: NodeJS.ProcessEnv,
 ): FirewallPlan {
   const { dns, registries } = (inventory ?? {}) as {
     dns?: { upstream?: unknown } | null;
@@ -38,6 +41,7 @@ export function planFirewall(
   ];
   const urls = [...(sources.match(/https?:\/\/\S+/g) ?? []), ...hosts.map((it) => `https://${it}`)];
   return {
+    arePodsOnline: env["CROFT_LAB_PODS_ONLINE"] === "true",
     blocked: realMachines(inventory, network.subnet),
     allowed: [
       ...nameServers.map((host) => ({ host: String(host), port: 53 })),
@@ -61,6 +65,27 @@ const localNetworks = [
   "198.18.0.0/15",
 ];
 
+/** Linux's default, with which a host's own packets arrive. */
+const hostTtl = 64;
+
+const ttlRule = `OUTPUT -t mangle -m cgroup --path kubepods.slice -m addrtype --dst-type UNICAST -j TTL --ttl-set ${hostTtl - 1}`;
+
+/** By path, the files of a host that give the pods in its own network the TTL of the others. */
+export const hostNetworkFiles = {
+  "/usr/lib/systemd/system/kubepods.slice.d/twin.conf": "[Unit]\nWants=twin-pods.service\n",
+  "/usr/lib/systemd/system/twin-pods.service": `[Unit]
+Description=The twin's mark on packets from pods in the host's network
+BindsTo=kubepods.slice
+After=kubepods.slice
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/usr/sbin/iptables --wait -A ${ttlRule}
+ExecStop=-/usr/sbin/iptables --wait -D ${ttlRule}
+`,
+};
+
 /** Removes the twin's table. It is added first, since deleting a table that does not exist fails. */
 export const renderNoFirewall = ({ bridge }: TwinNetwork): string =>
   `add table ip ${bridge}\ndelete table ip ${bridge}\n`;
@@ -70,7 +95,10 @@ export const renderNoFirewall = ({ bridge }: TwinNetwork): string =>
  * itself one of the site's machines.
  * @param plan with IPv4 addresses in place of names
  */
-export function renderFirewall(network: TwinNetwork, { blocked, allowed }: FirewallPlan): string {
+export function renderFirewall(
+  network: TwinNetwork,
+  { blocked, allowed, arePodsOnline }: FirewallPlan,
+): string {
   const { bridge, subnet } = network;
   const rules = [
     `oifname "${bridge}" accept`,
@@ -82,6 +110,8 @@ export function renderFirewall(network: TwinNetwork, { blocked, allowed }: Firew
     ...[...localNetworks, ...blocked].map(
       (it) => `ip daddr ${it} reject with icmp type admin-prohibited`,
     ),
+    // A node masquerades its pods, but forwarding has taken one from the TTL of their packets.
+    ...(arePodsOnline ? [] : [`ip ttl != ${hostTtl} reject with icmp type admin-prohibited`]),
   ];
   const hook = (name: string) =>
     `  chain ${name} { type filter hook ${name} priority -10; iifname "${bridge}" jump twin; }`;

@@ -11,14 +11,22 @@ import { run } from "./run";
 /** Keeps a twin's hosts away from the real site, until the workstation reboots. @param inventory as data */
 export async function ensureFirewall(network: TwinNetwork, inventory: unknown): Promise<void> {
   const resolvers = hostResolver();
-  const plan = planFirewall(inventory, network, resolvers, debianSources(hostRelease(process.env)));
+  const plan = planFirewall(
+    inventory,
+    network,
+    resolvers,
+    debianSources(hostRelease(process.env)),
+    process.env,
+  );
   const blocked = await Promise.all(plan.blocked.map(addressesOf));
   const allowed = await Promise.all(
     plan.allowed.map(async ({ host, port }) =>
       (await addressesOf(host)).map((host) => ({ host, port })),
     ),
   );
-  await load(renderFirewall(network, { blocked: blocked.flat(), allowed: allowed.flat() }));
+  await load(
+    renderFirewall(network, { ...plan, blocked: blocked.flat(), allowed: allowed.flat() }),
+  );
 }
 
 export async function removeFirewall(network: TwinNetwork): Promise<void> {

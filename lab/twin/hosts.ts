@@ -17,6 +17,7 @@ import { ensureWireguardGo } from "../toolchain/toolchain";
 import { grantable } from "./capabilities";
 import { ensureDisks, renderDiskTable } from "./disks";
 import type { Docker } from "./docker";
+import { hostNetworkFiles } from "./firewall-plan";
 import { ensureHostKey, ensureWorkstationKey, writeKnownHosts } from "./keys";
 import { nasVolumeOf, type TwinHost, type TwinNetwork, type TwinPlan } from "./plan";
 import { TWIN_FOLDER } from "./recipe";
@@ -99,6 +100,7 @@ export async function startHost(docker: Docker, host: TwinHost, paths: StackPath
     };
     put(`${TWIN_FOLDER}/disks`, renderDiskTable(devices), 0o644);
     put(`${TWIN_FOLDER}/resolv.conf`, hostResolver(), 0o644);
+    for (const [path, text] of Object.entries(hostNetworkFiles)) put(path, text, 0o644);
     // The workstation may have booted another kernel since the last start.
     const config = kernelConfigPath();
     if (existsSync(config)) put(config, readFileSync(config), 0o644);

@@ -117,6 +117,7 @@ test("a fault in a stack's YAML is reported with the inventory's path", () => {
 test("etcd, CoreDNS and pause have the tags that kubeadm of the stated minor version names", () => {
   const kubernetes = {
     version: "v1.35.3",
+    parallelReleases: 2,
     containerd: "2.3.8",
     podNetwork: "",
     serviceNetwork: "",

@@ -18,10 +18,11 @@ test.runIf(has("sshd"))("a command that has failed exits", async () => {
   const wiki = { image: "mariadb:11.8", volumes: { "/data": "1Gi" } };
   const inventory = {
     site: "home",
+    defaults: 2027,
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
     hosts: { solo: { class: "box", address: "127.0.0.1", port, hostKey, mesh: "10.66.0.11" } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8" },
+    kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2 },
     backups: { to: "solo:/srv/backups", releases: { wiki: {} } },
     releases: { wiki },
   };

@@ -30,10 +30,10 @@ describe("volumes.defaultHost", () => {
     ).toEqual(places),
   );
 
-  test("needs no shared filesystem, and pins no container without a volume", () => {
+  test("needs no shared filesystem, and keeps the other containers beside the volume", () => {
     const { programs } = smallSite(sections(`programs: { a: { image: "a:1" }, b: { ${app} } }`))
       .releases[0]!;
-    expect(programs!.map(({ host }) => host)).toEqual([undefined, "nuc"]);
+    expect(programs!.map(({ host }) => host)).toEqual(["nuc", "nuc"]);
   });
 
   test.each([
@@ -50,7 +50,7 @@ describe("volumes.defaultHost", () => {
 
 describe("backups", () => {
   const siteWith = (fields: string) =>
-    smallSite(`${nfs}backups: { to: "nas:/srv/backups", ${fields} }
+    smallSite(`${nfs}${fields && `backups: { to: "nas:/srv/backups", ${fields} }`}
 releases:
   wiki: { ${app} }
   db: { ${app} }
@@ -60,10 +60,8 @@ releases:
   const uncovered = (fields: string) =>
     uncoveredWarnings(siteWith(fields)).map((text) => /covers (.*?)\. /.exec(text)![1]);
 
-  test("allReleases adds those that may have a volume, and keeps what is listed", () =>
-    expect(
-      siteWith("allReleases: true, releases: { db: { before: { db: sync } } }").backups!.releases,
-    ).toEqual([
+  test("they cover all releases that may have a volume, and keep what is listed", () =>
+    expect(siteWith("releases: { db: { before: { db: sync } } }").backups!.releases).toEqual([
       { name: "chart", before: {}, mayBeStateless: true },
       { name: "db", before: { db: "sync" } },
       { name: "films", before: {} },
@@ -71,11 +69,11 @@ releases:
     ]));
 
   test.each([
-    ["releases: { db: {} }", ["wiki/wiki-d", "/srv/share/films"]],
-    ["allReleases: true", []],
-    ["releases: { db: {}, wiki: {} }, folders: [/srv/share/films]", []],
-    ["folders: [/srv/home]", []],
-  ])("with %s, `check` names %j", (fields, names) => expect(uncovered(fields)).toEqual(names));
+    ["", ["wiki/wiki-d", "db/db-d", "/srv/share/films"]],
+    ["releases: { db: {} }", []],
+  ])("with the section %j, `check` names %j", (fields, names) =>
+    expect(uncovered(fields)).toEqual(names),
+  );
 });
 
 describe("the start page", () => {

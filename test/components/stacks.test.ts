@@ -127,7 +127,7 @@ test("one more worker adds its own resources and changes only those that name it
 
 // Broken by: one more resource for each of its files, packages or peers. The largest benchmarked site has 200 such
 // hosts.
-test("one more host without a role adds eleven resources", async () => {
+test("one more host without a role adds thirteen resources", async () => {
   const before = stackDocument("small");
   const after = stackDocument("small");
   after.hosts["three"] = {
@@ -137,7 +137,7 @@ test("one more host without a role adds eleven resources", async () => {
     hostKey: hostKey("three"),
   };
   const { added } = difference(await graphOf(before), await graphOf(after));
-  expect(added).toHaveLength(11);
+  expect(added).toHaveLength(13);
 });
 
 // Broken by: using a host's address on the local network for anything but reaching it.

@@ -12,7 +12,7 @@ const stack = "conformance";
 const inventory = inventoryOf(
   stack,
   { plane: ["control-plane"], worker1: ["worker"], worker2: ["worker"] },
-  { kubernetes: { ...kubernetes, version: `v${conformanceVersion}`, hardened: true } },
+  { kubernetes: { ...kubernetes, version: `v${conformanceVersion}` } },
 );
 
 /**

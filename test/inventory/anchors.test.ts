@@ -25,7 +25,7 @@ test("a section x-NAME holds anchors, and `lock` sees through them", () => {
 
 test("a fault has the line of the anchor, and the path of its use", () => {
   expect(() => smallSite(shared.replace("2Gi", "2g"))).toThrow(
-    /site.yaml:10:3 releases.one.memory: 2g is not a size; write 2Gi\s*$/,
+    /site.yaml:11:3 releases.one.memory: 2g is not a size; write 2Gi\s*$/,
   );
   expect(
     remarksOn("x-mask: &mask 022\nreleases: { a: { image: a:1, environment: { UMASK: *mask } } }"),

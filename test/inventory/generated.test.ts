@@ -43,7 +43,7 @@ test("every field has a description", () => {
 });
 
 test("editors learn the required fields, allowed values and defaults", () => {
-  expect(schema.required).toEqual(["site", "hosts", "mesh"]);
+  expect(schema.required).toEqual(["site", "defaults", "hosts", "mesh"]);
   const host = schema.properties?.["hosts"]?.additionalProperties || undefined;
   expect(host?.required).toEqual(["class", "address", "mesh"]);
   expect(host?.properties?.["state"]).toMatchObject({

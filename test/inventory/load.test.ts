@@ -51,8 +51,8 @@ test("charts must exist", () => {
   rmSync(join(project, "charts", "wiki-1.0.tgz"));
   rmSync(join(project, "charts", "visits", "Chart.yaml"));
   expect(errorOf({ inventory: "site.yaml", project }).faults.map(renderFault)).toEqual([
-    "site.yaml:62:5 releases.visits.chart: charts/visits is not a chart; write the path of a folder with a Chart.yaml or with manifests, or of a .tgz file",
-    "site.yaml:67:5 releases.wiki.chart: charts/wiki-1.0.tgz does not exist; write a chart's path relative to the project",
+    "site.yaml:64:5 releases.visits.chart: charts/visits is not a chart; write the path of a folder with a Chart.yaml or with manifests, or of a .tgz file",
+    "site.yaml:69:5 releases.wiki.chart: charts/wiki-1.0.tgz does not exist; write a chart's path relative to the project",
   ]);
 });
 

@@ -12,6 +12,14 @@ function siteWith(...edits: Edit[]): Site {
   return siteOf(edited(edits));
 }
 
+const safeCluster = {
+  hardened: true,
+  networkPolicies: true,
+  chartPolicies: true,
+  kubeletConfig: { seccompDefault: true },
+  parallelReleases: 2,
+};
+
 describe("the site of a complete inventory", () => {
   const site = siteOf(base);
 
@@ -39,6 +47,7 @@ describe("the site of a complete inventory", () => {
     expect({ ...site, hosts: [] }).toEqual({
       name: "home",
       hosts: [],
+      firewall: true,
       peers: [{ name: "laptop", meshAddress: "10.66.0.100" }],
       mesh: {
         carriers: ["wireguard"],
@@ -52,6 +61,7 @@ describe("the site of a complete inventory", () => {
         podNetwork: "10.244.0.0/16",
         serviceNetwork: "10.96.0.0/16",
         containerd: "2.2.0",
+        ...safeCluster,
         corefile: "",
       },
       storage: {
@@ -76,7 +86,8 @@ describe("the site of a complete inventory", () => {
         },
         {
           name: "wiki",
-          namespace: "default",
+          namespace: "wiki",
+          hasImpliedNamespace: true,
           chart: "charts/wiki-1.0.tgz",
           values: {},
           pages: [],
@@ -92,6 +103,7 @@ describe("the site of a complete inventory", () => {
 test("what is not declared is absent, not undefined", () => {
   expect(Object.keys(siteOf(least)).sort()).toEqual([
     "artifacts",
+    "firewall",
     "hosts",
     "mesh",
     "name",
@@ -108,11 +120,12 @@ test("pod and service networks have defaults", () => {
     podNetwork: "10.244.0.0/16",
     serviceNetwork: "10.96.0.0/12",
     containerd: "2.2.0",
+    ...safeCluster,
     corefile: "",
   });
 });
 
-test("releases keep the file's order, in which they are installed", () => {
+test("releases keep the file's order", () => {
   const site = siteWith(["  visits:\n    namespace", "  zebra:\n    namespace"]);
   expect(site.releases.map(({ name }) => name)).toEqual(["zebra", "wiki"]);
 });
@@ -136,6 +149,7 @@ test("the comment of a host key is dropped", () => {
 // Broken by: keeping the file's spelling, which differs from what hosts report.
 test("addresses and networks are normalised", () => {
   const site = siteOf(`site: hut
+defaults: 2027
 classes: { box: { architecture: arm64, roles: [control-plane] }, pad: { architecture: arm64 } }
 hosts:
   one:
@@ -144,7 +158,7 @@ hosts:
     { class: pad, address: Two.LAN, mesh: "FD66:0:0::B", hostKey: ${hostKey("B")} }
 peers: { laptop: { mesh: "FD66::0:64" } }
 mesh: { kind: wireguard, network: "FD66:0::/64" }
-kubernetes: { version: v1.36.2, podNetwork: "FD44:0::/56", serviceNetwork: "FD96::/112" }
+kubernetes: { version: v1.36.2, containerd: 2.2.0, podNetwork: "FD44:0::/56", serviceNetwork: "FD96::/112" }
 `);
   expect(site.hosts.map(({ address, meshAddress }) => [address, meshAddress])).toEqual([
     ["2001:db8::1", "fd66::a"],

@@ -32,6 +32,7 @@ function declare(hostKey?: string): void {
   };
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: { box: { architecture: "amd64" } },
     hosts: {
       solo: {

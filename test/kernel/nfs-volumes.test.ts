@@ -54,7 +54,7 @@ function declare(hostKey?: string): void {
     // The lab would replace a server that it finds when it creates the container.
     nfs: hostKey && { host: "one", directory, mountPoint: "/srv/home" },
     volumes: { class: "shared" },
-    backups: { to: "one:/srv/backups", allReleases: true },
+    backups: { to: "one:/srv/backups" },
     releases: { book: { ...guestbook, timeout: "30m" } },
   };
   const document = parseDocument(

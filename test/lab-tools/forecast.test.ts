@@ -54,7 +54,13 @@ vi.mock("../../lab/mirror/registry", () => {
 
 const lab = stackDocument("lab");
 const other = {
-  kubernetes: { version: "v1.36.8", networkPolicies: true, metricsServer: true },
+  kubernetes: {
+    version: "v1.36.8",
+    containerd: "2.2.0",
+    parallelReleases: 2,
+    networkPolicies: true,
+    metricsServer: true,
+  },
   web: { dnsProvider: "cloudflare" },
 };
 

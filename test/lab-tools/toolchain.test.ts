@@ -25,8 +25,7 @@ import { tools } from "../../lab/toolchain/releases";
 import { missingPackages, needsOn } from "../../lab/toolchain/workstation";
 import { projectRoot } from "../../lab/paths";
 import { clusterImagesOf } from "../../artifacts/versions";
-import { defaults } from "../../components/kubernetes/schema";
-import { kubernetesOfInit } from "../lab/support/own-site";
+import { kubernetes } from "../lab/support/own-site";
 
 let folder: string;
 const cacheBefore = process.env["CROFT_CACHE"];
@@ -102,7 +101,7 @@ test("the lab can build all that a site on any of its Kubernetes versions needs"
     expect(goBinary("etcd", etcdImage).version).toBe(etcdImage.replace(/-0$/, ""));
     expect(goBinary("coredns", corednsImage).version).toBe(corednsImage);
   }
-  expect(goBinary("containerd", defaults.containerd).version).toBe("2.2.0");
+  expect(goBinary("containerd", "2.2.0").version).toBe("2.2.0");
 });
 
 /** The versions of the modules that a binary is built from. */
@@ -120,7 +119,7 @@ function requiredBy({ module }: GoBinary): Map<string, string> {
 test("a first run has one version of client-go, and no binary has an older dependency than Kubernetes", () => {
   // Pulumi has no client-go, and its language host and the old plugin are years older than the rest.
   const apart = ["ceph", "pulumi", "pulumi-language-nodejs", "flannel-cni"];
-  const site = statedIn({ kubernetes: { ...kubernetesOfInit, metricsServer: true } });
+  const site = statedIn({ kubernetes: { ...kubernetes, metricsServer: true } });
   const { containerd, etcdImage, corednsImage } = versionsOf(site);
   const stated: Record<string, string> = {
     containerd,

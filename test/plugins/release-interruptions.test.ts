@@ -34,7 +34,9 @@ describe.runIf(has("engine", "controlPlane"))("one run", { timeout: 600_000 }, (
       wiki: { image: "mariadb:11.8", replicas: 0, environment: { ...words }, ...wiki },
       own: { chart: "own", values: { words } },
     };
-    site.declare(releases, { kubernetes: { version: "v1.36.8", parallelReleases: 2 } });
+    site.declare(releases, {
+      kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2 },
+    });
   }
 
   beforeAll(async () => {

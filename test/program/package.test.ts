@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { missingStack } from "../../commands/command-line";
 import { needs } from "../support/prerequisites";
 
 needs("git");
@@ -59,11 +58,4 @@ test("what the package imports is installed with it", () => {
   const known = [...builtinModules, "croft"];
   const strange = new Set(imported.filter((name) => !known.includes(name)));
   expect([...strange].filter((name) => !Object.hasOwn(dependencies, name))).toEqual([]);
-});
-
-test("only a person whose option npm has kept is told of `--`", () => {
-  expect(missingStack({})).toBe(
-    "--stack is missing; write it like --stack home, or run `pulumi stack select home`",
-  );
-  expect(missingStack({ npm_config_stack: "true" })).toContain("it goes after `--`");
 });

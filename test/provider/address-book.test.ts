@@ -29,6 +29,7 @@ beforeEach(() => {
   writeFileSync(
     join(folder, "sites/den.yaml"),
     `site: den
+defaults: 2027
 classes: { box: { architecture: amd64, roles: [load-balancer] } }
 hosts:
   one: { class: box, address: 192.0.2.1, port: 2222, mesh: 10.66.0.1, hostKey: ${KEY} }

@@ -30,6 +30,7 @@ describe.runIf(has("sshd", "engine"))("a host that is off", { timeout: 240_000 }
     writeFileSync(
       join(engine.folder, "stacks/t.yaml"),
       `site: t
+defaults: 2027
 classes: { box: { architecture: amd64 } }
 hosts:
   other: { class: box, address: 192.0.2.1, mesh: 10.66.0.2, hostKey: ${sshd.otherKey} }

@@ -73,6 +73,7 @@ describe.runIf(has("sshd", "engine"))("a host's owner", { timeout: 480_000 }, ()
     });
     const inventory = {
       site: "home",
+      defaults: 2027,
       classes: { box: { architecture: "amd64" } },
       hosts: Object.fromEntries(hosts),
       mesh: { kind: "wireguard", network: "10.66.0.0/24" },

@@ -19,7 +19,7 @@ async function renaming(hosts: readonly string[], port = access.port): Promise<u
   mkdirSync(join(folder, "stacks"), { recursive: true });
   writeFileSync(
     join(folder, "stacks/none.yaml"),
-    `site: t\nclasses: { box: { architecture: amd64 } }\nhosts:\n${lines.join("")}  relay: { class: box, address: 192.0.2.9, mesh: 10.66.0.9, hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBL1RLuS+NYcppNI5emalJRhRG8dVsOMTasGvwH8DjIX }\nmesh: { kind: tinc, network: 10.66.0.0/24 }\n`,
+    `site: t\ndefaults: 2027\nclasses: { box: { architecture: amd64 } }\nhosts:\n${lines.join("")}  relay: { class: box, address: 192.0.2.9, mesh: 10.66.0.9, hostKey: ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIBL1RLuS+NYcppNI5emalJRhRG8dVsOMTasGvwH8DjIX }\nmesh: { kind: tinc, network: 10.66.0.0/24 }\n`,
   );
   const world = new World();
   world.live = {};

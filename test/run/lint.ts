@@ -16,6 +16,7 @@ const cached = (name: string) =>
 
 const packages = [
   "components/kubernetes/live/pods/unkept.py",
+  "components/network-policies/kinds/connections/connections.py",
   "components/lifecycle/croft_lifecycle",
   "components/storage/fencing/croft_fencing",
 ].join(" ");

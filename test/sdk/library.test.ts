@@ -42,6 +42,7 @@ function must(program: string, ...args: string[]): string {
 const pi1 = { class: "pi", address: "192.168.1.21", mesh: "10.66.0.1", hostKey: hostKey("pi1") };
 const bare = {
   site: "home",
+  defaults: 2027,
   classes: { pi: { architecture: "arm64" } },
   hosts: { pi1 },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },
@@ -50,7 +51,7 @@ const bare = {
 const cluster = {
   ...bare,
   hosts: { pi1: { ...pi1, roles: ["control-plane", "worker"] } },
-  kubernetes: { version: "v1.36.8" },
+  kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2 },
 };
 const home = { ...cluster, releases: { wiki: { image: "wiki:1" } } };
 
@@ -219,14 +220,6 @@ test("a connection has one jump host at most", () => {
   const behind = { ...access("b"), jump: access("a") };
   expect(connectionOf(behind).proxy).toEqual({ host: "a", port: 22, user: "me", hostKey: "a" });
   expect(() => connectionOf({ ...access("c"), jump: behind })).toThrow("behind two jump hosts");
-});
-
-test("the package's files can still be required by their paths", () => {
-  const paths = ["package.json", "stacks/schema.json", "dist/index.js", "dist/inventory/load"];
-  const program = `for (const path of process.argv.slice(1)) console.log(require.resolve("croft/" + path))`;
-  expect(must("node", "-e", program, ...paths)).toBe(
-    paths.map((path) => `${join(root, path.replace(/load$/, "load.js"))}\n`).join(""),
-  );
 });
 
 test("types/ is what `npm run docs` writes", () => {

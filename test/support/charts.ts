@@ -22,6 +22,7 @@ export const chartYaml = (name: string, version = "1.0.0") => ({
 
 export const chartInventory = (releases: object, sections: object = {}) => ({
   site: "home",
+  defaults: 2027,
   classes: { pc: { architecture: "amd64" }, pi: { architecture: "arm64" } },
   hosts: {
     one: {
@@ -33,7 +34,7 @@ export const chartInventory = (releases: object, sections: object = {}) => ({
     },
   },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-  kubernetes: { version: "v1.36.8" },
+  kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2 },
   releases,
   ...sections,
 });

@@ -3,13 +3,14 @@ import { stringify } from "yaml";
 import type { ReadPath } from "../../commands/import/compose/files";
 import { convert } from "../../commands/import/import-file";
 import { renderRelease } from "../../commands/import/render";
-import { withoutDefaults } from "./stacks";
+import { stackDocument } from "./stacks";
 
 type Files = Readonly<Record<string, string>>;
 
 /** Without backups and policies, which the tests add where they matter. */
 const site = {
-  ...withoutDefaults("pi"),
+  ...stackDocument("pi"),
+  kubernetes: { ...(stackDocument("pi")["kubernetes"] as object), networkPolicies: false },
   backups: undefined,
   web: { domain: "pi.internal", certificates: "own", from: "home" },
 };

@@ -47,6 +47,7 @@ export function smallSite(changes: Partial<Site> = {}): Site {
       containerd: "2.2.0",
       podNetwork: "10.40.0.0/16",
       serviceNetwork: "10.41.0.0/16",
+      parallelReleases: 2,
       corefile: "",
     },
     releases: [

@@ -18,13 +18,6 @@ export function stackDocument(name: string): Document {
   return documentOf(readFileSync(resolve(__dirname, "../../stacks", `${name}.yaml`), "utf8"));
 }
 
-/** The same without `defaults`, as older inventories are, for tests that turn on what they need. */
-export function withoutDefaults(name: string): Document {
-  const document = stackDocument(name);
-  delete document["defaults"];
-  return document;
-}
-
 /** An inventory as data. Every host gets its own host key, since the repository has none. */
 export function documentOf(text: string): Document {
   const document = parse(text) as Document;

@@ -14,14 +14,14 @@ import type { Command } from "../../commands/run";
 import { updateCommand } from "../../commands/update/command";
 import { stackDocument } from "./stacks";
 
-/** The lab's hosts, all amd64, with Kubernetes v1.36.2, the default containerd and Ceph 19.2.3. */
+/** The lab's hosts, all amd64, with Kubernetes v1.36.2, containerd 2.2.0 and Ceph 19.2.3. */
 function siteWithoutReleases(): object {
   const lab = stackDocument("lab");
   delete lab["artifacts"];
   delete lab["releases"];
   return {
     ...lab,
-    kubernetes: { version: "v1.36.2" },
+    kubernetes: { version: "v1.36.2", containerd: "2.2.0", parallelReleases: 2 },
     storage: { ...(lab["storage"] as object), version: "19.2.3" },
   };
 }

@@ -12,7 +12,7 @@ import {
   parseUnkept,
   unkeptProbe,
 } from "../../../components/kubernetes";
-import { foldersAdvice, pathAdvice, pathVolumes } from "../../../components/lifecycle/data";
+import { foldersAdvice, pathVolumes } from "../../../components/lifecycle/data";
 import {
   allowAdvice,
   allows,
@@ -181,11 +181,7 @@ function uncovered(volume: Volume, site: Site): Problem[] {
   const { name, path, release, coverage, bytes } = volume;
   if (coverage !== "uncovered" || (release && allows(release, "no-backup"))) return [];
   const folder = `${volumesDirectory(site)}/${name}`;
-  const add = !release
-    ? `${foldersAdvice(site, folder)}.`
-    : path === undefined
-      ? `Add \`${release.name}: {}\` to \`backups.releases\`.`
-      : `${pathAdvice(site, release, path)}.`;
+  const add = `${foldersAdvice(site, path ?? folder)}.`;
   const remedy = site.backups ? add : "Add a `backups` section, as docs/backups.md describes.";
   return [
     {

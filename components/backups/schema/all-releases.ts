@@ -9,10 +9,10 @@ const writesPath = ({ programs = [] }: Site["releases"][number]) =>
     .flatMap(({ volumes }) => volumes)
     .some((volume) => "path" in volume && !volume.readOnly && !isSystemPath(volume.path));
 
-/** The site with `backups.allReleases` written out in `backups.releases`. Only the cluster knows whether a chart has volumes. */
+/** The site with every release that may have data in `backups.releases`. Only the cluster knows whether a chart has volumes. */
 export function withAllReleases(site: Site): Site {
   const { backups } = site;
-  if (!backups?.allReleases) return site;
+  if (backups === undefined) return site;
   const listed = backups.releases ?? [];
   const others = site.releases
     .filter(

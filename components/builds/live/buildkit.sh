@@ -2,7 +2,7 @@
 # memory between builds. Its mounts and the processes of its steps end with it, even if it is killed. The caller has taken its
 # turn. REGISTRIES are further tables of the configuration.
 with_buildkit() {
-  # What a killed command has left, and the store of buildah, which Croft 0.2.0 built with.
+  # What a killed command has left.
   find "$BUILDS/cache" -mindepth 1 -maxdepth 1 ! -name buildkit -exec rm -rf {} +
   temporary=$BUILDS/cache/temporary
   mkdir "$temporary"

@@ -67,8 +67,7 @@ class Lease:
         self.lost: LeaseLost | None = None
 
     def listed(self) -> list[Object]:
-        """With the Leases that Croft 0.2.0 keeps in the release's namespace."""
-        return self.kubectl.items(NAMESPACE, "leases", "--all-namespaces", "-l", f"{LABEL}={self.release}")
+        return self.kubectl.items(NAMESPACE, "leases", "-l", f"{LABEL}={self.release}")
 
     def is_ours(self, lease: Object) -> bool:
         return bool(lease["spec"]["holderIdentity"] == self.holder)

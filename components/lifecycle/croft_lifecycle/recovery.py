@@ -1,7 +1,7 @@
 """Starts the releases that a backup has left stopped because it was killed or lost power, or because Helm has not followed it.
 
 Before a stop, the backup writes a note and starts the unit that runs `recover`. A note has the namespace, the Lease's holder, and
-after the backup of an upgrade a deadline. Those of Croft 0.2.0 have only the namespace.
+after the backup of an upgrade a deadline.
 """
 
 from __future__ import annotations
@@ -49,7 +49,7 @@ def flush(path: Path) -> None:
         os.close(descriptor)
 
 
-def settle(kubectl: Kubectl, name: str, namespace: str, holder: str = "", deadline: str = "inf") -> bool:
+def settle(kubectl: Kubectl, name: str, namespace: str, holder: str, deadline: str = "inf") -> bool:
     """Returns whether the note is no longer needed."""
     release, lease = Release(kubectl, name, namespace), Lease(kubectl, name, holder)
     if lease.is_held():

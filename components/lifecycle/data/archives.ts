@@ -19,6 +19,7 @@ import type { HostBackupPlan } from "../../backups/plan";
 import { counted, size } from "../../units";
 import type { DataContext } from "../context";
 import { runWatched } from "../watchdog";
+import { staleReleaseWarning, staleWarning } from "../../migrations/backups";
 import { lockWaitSeconds, openRepository, type Reader, readerVars } from "./readers";
 
 /** The functions of archives.sh. */
@@ -81,11 +82,6 @@ export async function inspectArchive(archive: ReadableArchive, context: DataCont
     context.site.storage !== undefined &&
     archive.name.startsWith(releaseSeries) &&
     cacheVersion < cephfsCacheVersion;
-  // Croft 0.1.0 recorded no versions. It read through ceph-fuse's object cache, which misses what was written with O_DIRECT.
-  const warning =
-    Object.keys(versions).length === 0
-      ? `Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on ${by.host.name}.`
-      : staleWarning;
   const files = `${counted(count, "file")} with ${size(bytes)}`;
   const apart = parts.map(({ name }) => name).join(", ");
   const description = [
@@ -93,16 +89,12 @@ export async function inspectArchive(archive: ReadableArchive, context: DataCont
       ? `The backup has ${files}.`
       : `The backup has ${apart}${count > 0 ? `, and ${files} in its other volumes` : ""}.`,
     ...(problem ? [`It is not clean: ${problem}.`] : []),
-    ...(mayBeStale ? [warning] : []),
+    ...(mayBeStale ? [staleReleaseWarning(versions, by.host.name)] : []),
   ];
   return { description, versions, roots, parts };
 }
 
-const staleWarning =
-  "It is older than this site's present CephFS mount options, so it may have stale data in files that were changed in place on " +
-  'the CephFS, such as databases. See "From 0.2.0" in docs/upgrading.md.';
-
-/** That warning for a path in a host's backup, if it applies. */
+/** The warning for a path in a host's backup that may be stale. */
 export async function stalePathWarnings(
   { readsCephfs }: HostBackupPlan,
   { by, name }: ReadableArchive,

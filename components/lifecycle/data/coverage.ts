@@ -1,8 +1,7 @@
 /** What to say about volumes that no backup covers. */
 import type { Site } from "../../../inventory/site";
-import type { Release } from "../../releases/schema";
 import { allowAdvice, allows } from "../../releases/schema/allowances";
-import { backupOf, exclusionOf, isSystemPath } from "../../volumes/backup-modes";
+import { exclusionOf, isSystemPath } from "../../volumes/backup-modes";
 import {
   isClaim,
   isPath,
@@ -29,13 +28,6 @@ export function foldersAdvice(site: Site, folder: string): string {
     : `Add ${folder} to \`backups.folders\``;
 }
 
-/** How a `path` gets a backup, without a full stop. If a release has it on two nodes, its backup has only one of them. */
-export function pathAdvice(site: Site, { name }: Release, path: string): string {
-  return backupOf(site, name)
-    ? foldersAdvice(site, path)
-    : `Add \`${name}: {}\` to \`backups.releases\``;
-}
-
 /** A warning for each release with declared volumes that no backup covers. The claims of a chart are not declared. */
 export function uncoveredWarnings(site: Site): string[] {
   const paths = pathVolumes(site).filter(({ coverage }) => coverage === "uncovered");
@@ -45,17 +37,14 @@ export function uncoveredWarnings(site: Site): string[] {
       .filter(isClaim)
       .flatMap(({ claim, coverage }) => (coverage === "uncovered" ? claim : []));
     const warning = (names: readonly string[], advice: string) =>
-      names.length === 0
-        ? []
-        : [
-            `releases.${release.name}: no backup covers ${names.join(", ")}. ` +
-              `${site.backups ? advice : "Add a `backups` section, as docs/backups.md describes"}. ${allowAdvice(release.name, "no-backup")}.`,
-          ];
-    return [
-      ...warning(claims, "Add `allReleases: true` to `backups`"),
-      ...paths
-        .filter((one) => one.release === release)
-        .flatMap(({ folder, name }) => warning([folder], pathAdvice(site, release, name))),
-    ];
+      `releases.${release.name}: no backup covers ${names.join(", ")}. ${advice}. ${allowAdvice(release.name, "no-backup")}.`;
+    const ownPaths = paths.filter((path) => path.release === release);
+    // A release's backup lacks only a `path` that it has on a second node.
+    if (site.backups)
+      return ownPaths.map(({ folder, name }) => warning([folder], foldersAdvice(site, name)));
+    const uncovered = [...claims, ...ownPaths.map(({ folder }) => folder)];
+    return uncovered.length === 0
+      ? []
+      : warning(uncovered, "Add a `backups` section, as docs/backups.md describes");
   });
 }

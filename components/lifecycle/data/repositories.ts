@@ -201,7 +201,7 @@ export async function backupsOfRelease(
     throw new UsageError(`${name} has no volumes`);
   if (!site.backups?.releases?.some((one) => one.name === name))
     throw new UsageError(
-      `${name} has no backups of its own: \`backups.releases\` does not name it`,
+      `${name} has no backups of its own, since ${site.backups ? "it has `allow: [no-backup]` or no data" : "the inventory has no `backups` section"}`,
     );
   return [];
 }

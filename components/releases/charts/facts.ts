@@ -30,7 +30,7 @@ export function factsOf(
   again: readonly Released[],
   crds: readonly Released[],
 ): ChartFacts {
-  const services = ofKind(objects, "Service").map(serviceOf);
+  const services = ofKind(objects, "Service").map((service) => serviceOf(service, objects));
   const asksForStorage = (one: Released) =>
     Object.keys(leavesOf(one["spec"], "")).some((path) =>
       /(storage|volume|persistence).*\.(size|storage)$/i.test(path),
@@ -116,7 +116,7 @@ function privilegesOf(object: Released): string[] {
 }
 
 function nodePortsOf(service: Released): string[] {
-  if (!serviceOf(service).isPublished) return [];
+  if (!["NodePort", "LoadBalancer"].includes(String(at(service, "spec.type")))) return [];
   const allocates = at(service, "spec.allocateLoadBalancerNodePorts") !== false;
   return listAt(service, "spec.ports")
     .filter(({ nodePort }) => allocates || nodePort)

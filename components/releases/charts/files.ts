@@ -10,6 +10,7 @@ import { command } from "../../../inventory/suggest";
 import type { ComponentFault } from "../../refuse";
 import type { Release } from "../schema";
 import type { ChartMetadata } from "../upgrade/versions";
+import { digestWithoutJobs } from "../../migrations/digests";
 import { chartDigest } from "./digest";
 import { chartMetadata } from "./metadata";
 import { planEdits } from "./plan";
@@ -50,7 +51,7 @@ export function readChartFiles(site: Site, sources: ArtifactSources, project: st
     if (release.chart !== undefined)
       ofReleases[release.name] = { ...read(release.chart), ...postRendererOf(release) };
   return {
-    own: { ...read(path), path, digestWithoutJobs: chartDigest(path, ["templates/cronjobs.yaml"]) },
+    own: { ...read(path), path, digestWithoutJobs: digestWithoutJobs(path) },
     ofReleases,
   };
 }

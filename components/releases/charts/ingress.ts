@@ -23,7 +23,7 @@ export const otherClassesOf = ({ releases }: Site) =>
 
 export function ingressEdits(site: Site, release: Release): Pick<ChartEdits, "ingress"> {
   const { web } = site;
-  if (!web?.chartIngresses) return {};
+  if (web === undefined) return {};
   const logins = loginsAround(site, release);
   // New edits are a new revision, which a chart is spared if it is known not to need them.
   const mayBypass =
@@ -33,8 +33,9 @@ export function ingressEdits(site: Site, release: Release): Pick<ChartEdits, "in
       from: release.ingressFrom ?? "home",
       ...(web.tunnel && release.ingressFrom === "internet" && { throughTunnel: true }),
       otherClasses: otherClassesOf(site),
-      ...(web.chartLogins &&
-        mayBypass && { logins: { ...logins, middlewares: loginMiddlewares(web.authentication) } }),
+      ...(mayBypass && {
+        logins: { ...logins, middlewares: loginMiddlewares(web.authentication) },
+      }),
     },
   };
 }
@@ -66,15 +67,13 @@ export const getsLogin = (
   release: Release,
   { ingress, isHook, className }: IngressRule,
 ): boolean =>
-  site.web?.chartLogins === true &&
   !isHook &&
   !otherClassesOf(site).includes(className) &&
   bypassingRules(site, release).some((other) => other.ingress === ingress);
 
 /** Whether Traefik has a route for it. */
 export const isServed = (site: Site, { className, isHook }: IngressRule): boolean =>
-  className === traefik ||
-  (site.web?.chartIngresses === true && !isHook && !otherClassesOf(site).includes(className));
+  className === traefik || (!isHook && !otherClassesOf(site).includes(className));
 
 /** The `page` of any release that has all requests of this rule too. */
 export function pageOver({ web, releases }: Site, { host, path }: IngressRule) {
@@ -95,10 +94,10 @@ function rulesOf(site: Site, { rendering }: Release): IngressRule[] {
   });
 }
 
-/** None without `web.chartIngresses`. What a `page` stands for is left out. */
+/** None without `web`. What a `page` stands for is left out. */
 export function chartRoutes(site: Site, release: Release): ChartRoute[] {
   const { web } = site;
-  if (!web?.chartIngresses) return [];
+  if (web === undefined) return [];
   return rulesOf(site, release)
     .filter((rule) => !pageOver(site, rule))
     .sort((one, other) => one.path.length - other.path.length)
@@ -125,22 +124,7 @@ export function ingressWarnings(site: Site, release: Release): string[] {
           `the chart's Ingress for ${[...new Set(some.map(({ host }) => host))].join(", ")} ${text}`,
         ];
   const rules = rulesOf(site, release);
-  if (web === undefined)
-    return about(rules, "is not served; add a `web` section with `chartIngresses: true`");
-  if (!web.chartIngresses) {
-    const advice =
-      "add `chartIngresses: true` to `web`, which serves it at home with a DNS name and a certificate";
-    return [
-      ...about(
-        rules.filter(({ className }) => className === traefik),
-        `admits every client, and is not listed in \`exposure\`; ${advice}`,
-      ),
-      ...about(
-        rules.filter(({ className }) => className !== traefik),
-        `is not served, since its class is not ${traefik}; ${advice}`,
-      ),
-    ];
-  }
+  if (web === undefined) return about(rules, "is not served; add a `web` section");
   return [
     ...about(
       rules.filter(

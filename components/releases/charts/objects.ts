@@ -36,6 +36,12 @@ export function podPathOf(kind: unknown): string | undefined {
 
 export const podSpecOf = (object: Released) => fieldsOf(at(object, podPathOf(object.kind) ?? ""));
 
+/** A pod's `metadata` and `spec`; empty if the object has no pod. */
+export function podTemplateOf(object: Released): Fields {
+  if (object.kind === "Pod") return object;
+  return fieldsOf(at(object, podPathOf(object.kind)?.replace(/\.spec$/, "") ?? ""));
+}
+
 export const containerLists = ["initContainers", "containers"] as const;
 
 export const containersOf = (object: Released) =>

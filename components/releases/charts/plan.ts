@@ -9,6 +9,7 @@ import type { Release } from "../schema";
 import type { ChartFacts, ChartSource } from "./rendering";
 import { pinsOf, pullsOf } from "./images";
 import { ingressEdits } from "./ingress";
+import { isLabelledChart } from "./isolation";
 import type { ChartEdits } from "./post-render";
 
 /** What the provider needs to preview and prepare a change of a chart. */
@@ -27,11 +28,12 @@ export interface ChartPlan extends Pick<
 }
 
 export function planEdits(site: Site, sources: ArtifactSources, release: Release): ChartEdits {
-  const host = site.volumes?.colocate && localVolumesOf(site, release)[0]?.host;
+  const host = site.volumes?.defaultHost && localVolumesOf(site, release)[0]?.host;
   return {
     pins: pinsOf(site, sources, release),
     ...ingressEdits(site, release),
     ...(host && { host }),
+    ...(isLabelledChart(site, release) && { label: release.name }),
   };
 }
 

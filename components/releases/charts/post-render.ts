@@ -17,9 +17,13 @@ import {
   ofKind,
   podPathOf,
   podSpecOf,
+  podTemplateOf,
 } from "./objects";
 import type { ChartService } from "./rendering";
 import { bypassesLogin, type Logins, rulesOf, serviceOf } from "./routing";
+
+/** Its value is the name of the release. */
+export const chartLabel = "croft.internal/chart";
 
 /** What Croft changes in a chart's output. */
 export interface ChartEdits {
@@ -27,6 +31,8 @@ export interface ChartEdits {
   readonly pins: Readonly<Record<string, string>>;
   /** The node for its pods, unless they choose their own. @default absent: any */
   readonly host?: string;
+  /** The value of `chartLabel` for its pods. @default absent: they get none */
+  readonly label?: string;
   /** @default absent: its Ingresses stay as they are */
   readonly ingress?: {
     readonly from: Audience;
@@ -39,8 +45,8 @@ export interface ChartEdits {
   };
 }
 
-export const hasEdits = ({ pins, ingress, host }: ChartEdits) =>
-  Object.keys(pins).length > 0 || (ingress ?? host) !== undefined;
+export const hasEdits = ({ pins, ingress, host, label }: ChartEdits) =>
+  Object.keys(pins).length > 0 || (ingress ?? host ?? label) !== undefined;
 
 type Splice = readonly [start: number, end: number, text: string];
 
@@ -48,7 +54,7 @@ type Splice = readonly [start: number, end: number, text: string];
 export function postRender(manifest: string, edits: ChartEdits): string {
   if (!hasEdits(edits)) return manifest;
   const services = edits.ingress?.logins
-    ? ofKind(releasedObjects(manifest, "", ""), "Service").map(serviceOf)
+    ? ofKind(releasedObjects(manifest, "", ""), "Service").map((service) => serviceOf(service))
     : [];
   return [...parseAllDocuments(manifest, helmYaml)]
     .flatMap((document) => splicesOf(document.contents, document, edits, services))
@@ -93,20 +99,11 @@ function splicesOf(
   }
   // The API would refuse the first pin of one that exists.
   if (kind === "Job") return [];
-  if (edits.host && ["Deployment", "StatefulSet", "CronJob"].includes(kind)) {
+  if (podPathOf(kind) && (edits.host ?? edits.label)) {
     const workload = node.toJS(document) as Released;
-    const pod = podSpecOf(workload);
-    if (!choosesNodes(pod)) {
-      Object.assign(pod, {
-        nodeSelector: { ...fieldsOf(pod["nodeSelector"]), "kubernetes.io/hostname": edits.host },
-      });
-      return [
-        [
-          node.range![0],
-          node.range![1],
-          postRender(JSON.stringify(workload), { pins: edits.pins }),
-        ],
-      ];
+    if ([place(workload, edits.host), addLabel(workload, edits.label)].includes(true)) {
+      const text = postRender(JSON.stringify(workload), { pins: edits.pins });
+      return [[node.range![0], node.range![1], text]];
     }
   }
   return containerLists
@@ -116,6 +113,30 @@ function splicesOf(
       if (!isScalar(image) || !Object.hasOwn(edits.pins, String(image.value))) return [];
       return [[image.range![0], image.range![1], JSON.stringify(edits.pins[String(image.value)])]];
     });
+}
+
+/** @returns whether it has changed the workload */
+function place(workload: Released, host: string | undefined): boolean {
+  const pod = podSpecOf(workload);
+  if (
+    !host ||
+    !["Deployment", "StatefulSet", "CronJob"].includes(workload.kind) ||
+    choosesNodes(pod)
+  )
+    return false;
+  const nodeSelector = { ...fieldsOf(pod["nodeSelector"]), "kubernetes.io/hostname": host };
+  Object.assign(pod, { nodeSelector });
+  return true;
+}
+
+/** The selector, which cannot be changed, stays as it is. @returns whether it has changed the workload */
+function addLabel(workload: Released, release: string | undefined): boolean {
+  if (release === undefined) return false;
+  const template = podTemplateOf(workload);
+  const metadata = fieldsOf(template["metadata"]);
+  const labels = { ...fieldsOf(metadata["labels"]), [chartLabel]: release };
+  Object.assign(template, { metadata: { ...metadata, labels } });
+  return true;
 }
 
 /** Whether one more constraint could leave a pod without a node. */

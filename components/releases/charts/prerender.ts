@@ -17,7 +17,7 @@ import { putWorkFile, workFolder } from "./work-folder";
 import type { ChartFacts, ChartSource, Rendering } from "./rendering";
 
 /** Raise it whenever `factsOf` changes, since its results are cached. */
-const cacheVersion = 7;
+const cacheVersion = 8;
 
 /** It has the form of a generated secret, so that a chart's checks of its length pass. */
 export const secretPlaceholder = "5ec2e7".padEnd(32, "a");

@@ -41,13 +41,21 @@ export interface IngressRule {
 export interface ChartService {
   readonly name: string;
   readonly selector: Readonly<Record<string, string>>;
-  /** Whether it is a NodePort or a LoadBalancer. @default absent: it is not */
+  /** Whether it is a NodePort or a LoadBalancer, or has `externalIPs`. @default absent: it is not */
   readonly isPublished?: true;
+  /** Whether it is only a name, or its workloads have no replicas. @default absent: it leads to pods */
+  readonly isIdle?: true;
   /** `target` is the number or the name of the pods' port. */
   readonly ports: readonly {
     readonly name: string;
     readonly port: number;
     readonly target: number | string;
+    /** @default absent: it is TCP */
+    readonly isNotTcp?: true;
+    /** @default absent: the chart names none */
+    readonly nodePort?: number;
+    /** Where its pods listen on their node, by `hostNetwork` or `hostPort`. @default absent: they do not */
+    readonly hostPort?: number;
   }[];
 }
 

@@ -1,26 +1,67 @@
 /** Where a chart's Ingresses and Services lead. Both the plans and the post-renderer ask this. */
 import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { Released } from "../kinds/release-objects/manifest";
-import { at, hookEventsOf, ingressClassOf, listAt } from "./objects";
+import {
+  at,
+  containersOf,
+  hookEventsOf,
+  ingressClassOf,
+  isDeclaredStopped,
+  listAt,
+  podSpecOf,
+  podTemplateOf,
+} from "./objects";
 import type { ChartService, IngressRule } from "./rendering";
 
 /** Those of ingress-nginx, NGINX and HAProxy. Traefik ignores them. */
 const foreignAuthAnnotation =
   /\/(auth-(type|url|tls-secret)|basic-auth-secret|jwt-key|(white|allow)list-source-range)$/;
 
-export function serviceOf(service: Released): ChartService {
+/** @param objects all of its chart's, where its pods matter */
+export function serviceOf(service: Released, objects: readonly Released[] = []): ChartService {
+  const selector = fieldsOf(at(service, "spec.selector")) as Record<string, string>;
+  const workloads = objects.filter((object) => selects(selector, object));
+  const type = String(at(service, "spec.type"));
+  const isPublished =
+    ["NodePort", "LoadBalancer"].includes(type) || listAt(service, "spec.externalIPs").length > 0;
+  const isIdle =
+    type === "ExternalName" || (workloads.length > 0 && workloads.every(isDeclaredStopped));
   return {
     name: service.metadata.name,
-    selector: fieldsOf(at(service, "spec.selector")) as Record<string, string>,
-    ...(["NodePort", "LoadBalancer"].includes(String(at(service, "spec.type"))) && {
-      isPublished: true,
-    }),
-    ports: listAt(service, "spec.ports").map(({ name = "", port, targetPort = port }) => ({
-      name: String(name),
-      port: Number(port),
-      target: targetPort as number | string,
-    })),
+    selector,
+    ...(isPublished && { isPublished }),
+    ...(isIdle && { isIdle }),
+    ports: listAt(service, "spec.ports").map(
+      ({ name = "", port, targetPort = port, protocol, nodePort }) => {
+        const [hostPort] = workloads.flatMap((workload) => hostPortOf(workload, targetPort) ?? []);
+        return {
+          name: String(name),
+          port: Number(port),
+          target: targetPort as number | string,
+          ...(Boolean(protocol) && protocol !== "TCP" && { isNotTcp: true as const }),
+          ...(Boolean(nodePort) && { nodePort: Number(nodePort) }),
+          ...(hostPort && { hostPort }),
+        };
+      },
+    ),
   };
+}
+
+function selects(selector: ChartService["selector"], workload: Released): boolean {
+  const labels = fieldsOf(at(podTemplateOf(workload), "metadata.labels"));
+  const entries = Object.entries(selector);
+  return entries.length > 0 && entries.every(([key, value]) => labels[key] === value);
+}
+
+function hostPortOf(workload: Released, target: unknown): number | undefined {
+  const declared = containersOf(workload)
+    .flatMap((container) => listAt(container, "ports"))
+    .find(({ name, containerPort }) => name === target || containerPort === target);
+  const isInHostNetwork = podSpecOf(workload)["hostNetwork"] === true;
+  return (
+    Number(isInHostNetwork ? (declared?.["containerPort"] ?? target) : declared?.["hostPort"]) ||
+    undefined
+  );
 }
 
 export function rulesOf(ingress: Released, services: readonly ChartService[]): IngressRule[] {

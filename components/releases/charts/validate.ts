@@ -13,7 +13,7 @@ import { missingHelm } from "./helm";
 import { architectureProblems, unlockedImages } from "./images";
 import { ingressWarnings } from "./ingress";
 import { unservedWarnings } from "./unserved";
-import { ingressProblems } from "./validate-ingress";
+import { ingressFaults } from "./validate-ingress";
 
 export const describeFailure = (failure: string): string =>
   `its chart cannot be rendered: ${failure}` +
@@ -27,12 +27,13 @@ const needsRendering = (
   { lock }: ArtifactSources,
   { metrics, manifests, host, disk }: Release,
 ) =>
-  [web?.chartIngresses, volumes?.localCharts, metrics, manifests, host, disk].some(Boolean) ||
-  lock.some(({ ofChart }) => ofChart);
+  [web, volumes?.localCharts ?? volumes?.defaultHost, metrics, manifests, host, disk].some(
+    Boolean,
+  ) || lock.some(({ ofChart }) => ofChart);
 
 const problemsOf = (site: Site, sources: ArtifactSources, release: Release) => [
   ...architectureProblems(site, sources, release),
-  ...ingressProblems(site, release),
+  ...ingressFaults(site, release).map((text) => ({ isFault: true, text })),
 ];
 
 export function renderingFaults(site: Site, sources: ArtifactSources): ComponentFault[] {

@@ -7,15 +7,7 @@ import { type Volume, volumesOf } from "../../volumes/model";
 import type { ChartContainer } from "../charts/rendering";
 import type { Release } from "../schema";
 import { dataMountOf, majorOf, presumedMajor } from "../upgrade/postgres/layout";
-import {
-  claimMounts,
-  containerKey,
-  type DataVolumes,
-  pgdataMount,
-  type Source,
-  sourceOf,
-  storedMounts,
-} from "./mounts";
+import { containerKey, type DataVolumes, pgdataMount, type Source, sourceOf } from "./mounts";
 
 /** The location of a claim that Croft does not serve. Nobody can look into it, so it counts as having files. */
 const foreignStorage = "other storage";
@@ -89,22 +81,4 @@ function below(source: Source, folder: string): Source {
   return "claim" in source
     ? { ...source, subPath: posix.join(source.subPath ?? "", folder) }
     : { ...source, path: posix.join(source.path, folder) };
-}
-
-/** Migrates a state without `mounts`. It has no host of a `path`, and of a chart only the names of its claims. */
-export function formerMounts(
-  volumes: DataVolumes,
-  declared: { readonly volumes: DataVolumes; readonly mounts: DataVolumes },
-): DataVolumes {
-  const known = claimMounts(declared.volumes).map(({ claim }) => claim);
-  const result: Record<string, Mounts> = {};
-  for (const key of Object.keys(volumes)) result[key] = {};
-  for (const { key, container, mountPath, source } of storedMounts(volumes)) {
-    const successor = declared.mounts[key]?.[mountPath];
-    if ("path" in source) {
-      if (successor?.host) result[key]![mountPath] = { ...source, host: successor.host };
-    } else if (container !== undefined || (mountPath !== "*" && !known.includes(source.claim)))
-      result[key]![mountPath] = source;
-  }
-  return result;
 }

@@ -1,6 +1,7 @@
 import { type Site, withRole } from "../../../inventory/site";
 import { accessOf } from "../../../provider/access";
 import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
+import { planImpliedNamespaces } from "../../migrations/default-namespace";
 import { isClaim, siteVolumes } from "../../volumes/model";
 import { volumeHosts, volumesDirectory } from "../../volumes/plan";
 import { planAwaitedFolders } from "./host-folders";
@@ -20,6 +21,7 @@ export function planDataPlaces(site: Site, stack: string): DataPlaces {
     acceptedLosses: acceptedLosses(site),
     sizes: Object.fromEntries(sizes),
     namespaces: Object.fromEntries(site.releases.map(({ name, namespace }) => [name, namespace])),
+    impliedNamespaces: planImpliedNamespaces(site),
     abandoned: [...(site.volumes?.abandon ?? []), ...(site.volumes?.erase ?? [])],
     directory: volumesDirectory(site),
     volumeHosts: volumeHosts(site).map(accessOf),

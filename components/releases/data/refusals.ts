@@ -2,10 +2,10 @@ import type { Reader } from "../../../provider/kind";
 import { shellScripts } from "../../../provider/shell-file";
 import { findFolders, type Folders } from "../../volumes/live/folders";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
+import { formerMounts } from "../../migrations/release-data";
 import { type DataHosts, folderOf } from "./copy-advice";
 import { addedMounts, hiddenFilesFault } from "./hidden-files";
 import { describeLeft, leftVolumes } from "./left-volumes";
-import { formerMounts } from "./mount-plan";
 import {
   type ClaimMount,
   claimMounts,

@@ -98,29 +98,18 @@ export class Installations {
     // A preview starts nothing, and the hook would start a callback server that is never used.
     if (pulumi.runtime.isDryRun()) return create({ dependsOn: [prerequisite] });
 
-    // An older Pulumi has no such hooks, and the release must do without. Only the response to the hook's registration shows
-    // that, and the SDK keeps it private. The SDK reads the hooks once the dependencies have resolved.
     const hooks = {
-      onError: [] as pulumi.ErrorHook[],
-      beforeCreate: [] as pulumi.ResourceHook[],
-      beforeUpdate: [] as pulumi.ResourceHook[],
+      onError: [this.errorHook(one)],
+      beforeCreate: [this.createHook(one)],
+      beforeUpdate: [this.updateHook(one)],
     };
-    const answered = Promise.all([
-      addIfRegistered(hooks.onError, this.errorHook(one)),
-      addIfRegistered(hooks.beforeCreate, this.createHook(one)),
-      addIfRegistered(hooks.beforeUpdate, this.updateHook(one)),
-    ]);
     const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
-    const dependsOn = Promise.all([answered, begun, valueOf(prerequisite.urn)]).then(() => {
+    const dependsOn = Promise.all([begun, valueOf(prerequisite.urn)]).then(() => {
       // A release that has failed starts nothing more.
       void this.watch(one, made.ready, end).finally(end);
       return [prerequisite];
     });
-    const made = create({
-      // As a plain option, the list would be copied while it is still empty.
-      transformations: [({ props, opts }) => ({ props, opts: { ...opts, hooks } })],
-      dependsOn,
-    });
+    const made = create({ hooks, dependsOn });
     return made;
   }
 
@@ -207,13 +196,6 @@ export class Installations {
       question(api).catch(() => fallback),
     );
   }
-}
-
-function addIfRegistered<Hook>(hooks: Hook[], hook: Hook): Promise<unknown> {
-  return (hook as { __registered: Promise<void> }).__registered.then(
-    () => hooks.push(hook),
-    () => undefined,
-  );
 }
 
 function valueOf<T>(output: pulumi.OutputInstance<T>): Promise<T> {

@@ -11,6 +11,8 @@ export interface ChartSettings {
   readonly metrics?: { readonly service: string; readonly port: number; readonly path: string };
   /** @default absent: it is rendered before Helm runs */
   readonly prerender?: false;
+  /** @default absent: a run fails if one of its web apps does not answer */
+  readonly healthcheck?: "none";
   /** The worker with its claims. @default absent: see `localPlaceOf` */
   readonly host?: string;
   /** @default absent: the usual one of that worker */
@@ -28,7 +30,7 @@ export const chartFields = {
   ingressFrom: oneOf(audiences)
     .optional()
     .describe(
-      "Who may visit the chart's [own Ingresses](charts.md#a-charts-own-ingress). It requires `web.chartIngresses`.",
+      "Who may visit the chart's [own Ingresses](charts.md#a-charts-own-ingress). It requires a `web` section.",
     )
     .meta({ default: "home", examples: ["internet"] }),
   disk: diskPath
@@ -64,18 +66,20 @@ export const releaseMetricsField = containerFields.metrics
 
 type Written = z.infer<
   z.ZodObject<
-    typeof chartFields & { metrics: typeof releaseMetricsField; host: typeof containerFields.host }
+    typeof chartFields &
+      Pick<typeof containerFields, "healthcheck" | "host"> & { metrics: typeof releaseMetricsField }
   >
 >;
 
 export function chartSettingsOf(
   release: string,
-  { ingressFrom, metrics, prerender, host, disk }: Written,
+  { ingressFrom, metrics, prerender, host, disk, healthcheck }: Written,
 ): ChartSettings {
   const { service = release, path = containerDefaults.metricsPath } = metrics ?? {};
   return {
     ...(host && { host }),
     ...(disk && { disk }),
+    ...(healthcheck === "none" && { healthcheck }),
     ...(ingressFrom && { ingressFrom }),
     ...(metrics && { metrics: { service, port: metrics.port, path } }),
     ...(prerender === false && { prerender }),

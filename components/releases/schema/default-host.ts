@@ -4,7 +4,7 @@ import { podOf } from "../containers/containers";
 import { type ContainerConfig, containerFields } from "./container";
 
 /**
- * An inventory with `volumes.defaultHost` and `volumes.colocate` written out as `local` and `host`, so that validation and plans know only those.
+ * An inventory with `volumes.defaultHost` written out as `local` and `host`, so that validation and plans know only those.
  * @param inventory plain data, which may have faults
  */
 export function withDefaultHost(inventory: unknown): unknown {
@@ -19,7 +19,7 @@ export function withDefaultHost(inventory: unknown): unknown {
       mappingsIn(release["programs"] ?? { [name]: release }),
     ) as Record<string, ContainerConfig>;
     const [first] = placeLocally(containers, host);
-    if (first && valueAt(copy, ["volumes", "colocate"]) === true) colocate(containers, first);
+    if (first) colocate(containers, first);
   }
   return copy;
 }

@@ -61,7 +61,7 @@ export const exposeFields = {
     .optional()
     .describe(
       "A dedicated IP address from `kubernetes.serviceAddresses`, which exposes all TCP and UDP ports of the " +
-        "release's Service.",
+        "release's Service, except one that is behind a `login`.",
     )
     .meta({ examples: ["192.168.1.241"] }),
   atAddress: z

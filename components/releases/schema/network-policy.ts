@@ -46,7 +46,4 @@ export type NetworkPolicyConfig = Readonly<z.infer<typeof networkPolicy>>;
 
 export const networkPolicyField = networkPolicy
   .optional()
-  .describe(
-    "Exceptions to the [isolation](network-policies.md) of a release, on a site with " +
-      "`kubernetes.networkPolicies`.",
-  );
+  .describe("Exceptions to the [isolation](network-policies.md) of a release.");

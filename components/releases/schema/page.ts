@@ -44,7 +44,7 @@ export function isPublicWebApp(
   web: { readonly from?: Audience | undefined } | undefined,
   page: { readonly from?: Audience | undefined },
 ): boolean {
-  return (page.from ?? web?.from) !== "home";
+  return (page.from ?? web?.from) === "internet";
 }
 
 /** Whether a value is valid as the `path` of a route. Kubernetes refuses the segments "." and "..". */

@@ -41,7 +41,7 @@ export const probeFields = {
     .describe(
       "Readiness probe, every ten seconds, instead of the check of a port: a command that runs in the container, or an HTTP " +
         "request like `{ path: /health, port: 8080 }`. The container receives traffic only while it is ready. With `none`, " +
-        "it is ready as soon as it runs.",
+        "it is ready as soon as it runs, and no run fails for the answer of its web app. A chart takes only `none`.",
     )
     .meta({ examples: [["redis-cli", "ping"]] }),
   liveness: numberOrText(

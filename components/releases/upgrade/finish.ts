@@ -8,7 +8,7 @@ import { refuseUnfinishedRollback, upgradeOperation } from "./begin";
 import { Cluster } from "./cluster";
 import { rollbackAdvice, type UpgradePlan } from "./inputs";
 import { progressOf, readRecord, removeRecord, type UpgradeRecord } from "./record";
-import { type NewPods, lostWebApps } from "./web-apps";
+import { failingWebApps, type NewPods } from "./web-apps";
 
 interface Checked extends Named {
   readonly versions: Versions;
@@ -46,7 +46,7 @@ export async function finishUpgrade(
     const problem =
       unready.length > 0
         ? `${unready.join(", and ")} after ${seconds} s`
-        : await lostWebApps(cluster, inputs, record.answered, newPods);
+        : await failingWebApps(cluster, inputs, record.answered, newPods);
     if (problem !== undefined) throw await failure(cluster, record, inputs, problem);
     await removeRecord(cluster, inputs);
   });

@@ -10,6 +10,10 @@ export interface WebAppBackend {
   readonly path: string;
   readonly service: string;
   readonly port: number;
+  /** The backend of a chart's own Ingress need not speak plain HTTP. @default absent: it is that of a `page` */
+  readonly isOfIngress?: true;
+  /** With `healthcheck: none`, its answer fails no run. @default absent: it does */
+  readonly isUnchecked?: true;
 }
 
 /** A node that may need the images of a release. */
@@ -42,6 +46,8 @@ export interface UpgradePlan {
   readonly backupHost: HostAccess | false;
   /** Why that would fail: "nas, which has the backups, is declared offline". @default absent: no reason is known */
   readonly backupObstacle?: string;
+  /** As in its Release. */
+  readonly hasImpliedNamespace?: true;
   /** Whether to warn of an upgrade without a backup, if the release has volumes. */
   readonly warns: boolean;
   /** Its writable `path` volumes, which a rollback does not restore. */

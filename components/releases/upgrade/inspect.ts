@@ -105,7 +105,7 @@ function downgraded(
 
 function unprotected(newest: StoredRelease, { release, upgrade: { paths } }: Declared): string[] {
   const advice = hasClaims(newest)
-    ? `Add \`${release}: {}\` to \`backups.releases\`, and it is backed up first`
+    ? "Add a `backups` section, and it is backed up first"
     : paths.length > 0 && `Copy ${paths.join(", ")} first`;
   if (advice === false) return [];
   return [

@@ -58,6 +58,7 @@ export function planUpgrade(
     backupHost: backupAccess,
     ...(backupAccess &&
       away && { backupObstacle: `${away.name}, which has the backups, is declared ${away.state}` }),
+    ...(release?.hasImpliedNamespace && { hasImpliedNamespace: true }),
     warns: !isExempt && !allows(release, "no-backup"),
     paths: release === undefined ? [] : writablePaths(site, release),
     ...(savedPaths.length > 0 && { savedPaths }),
@@ -106,7 +107,9 @@ export const imageNodes = (site: Site): ImageNode[] =>
 export function backendsOf(site: Site, release: Release): WebAppBackend[] {
   const ofChart = chartRoutes(site, release).flatMap(
     ({ host, path = "/", service, port, isNamed }) =>
-      isNamed && port !== undefined && port !== 443 ? { hostname: host, path, service, port } : [],
+      isNamed && port !== undefined && port !== 443
+        ? { hostname: host, path, service, port, isOfIngress: true as const }
+        : [],
   );
   const ofPages = release.pages
     .filter(({ service }) => !isDeclaredStopped(release, service))
@@ -116,5 +119,11 @@ export function backendsOf(site: Site, release: Release): WebAppBackend[] {
       service,
       port,
     }));
-  return [...ofPages, ...ofChart];
+  const isUnchecked = (service: string) =>
+    (release.programs?.find(({ name }) => name === service) ?? release).healthcheck === "none";
+  const isIdle = (service: string) =>
+    release.rendering?.facts?.services.find(({ name }) => name === service)?.isIdle;
+  return [...ofPages, ...ofChart]
+    .filter(({ service }) => !isIdle(service))
+    .map((backend) => ({ ...backend, ...(isUnchecked(backend.service) && { isUnchecked: true }) }));
 }

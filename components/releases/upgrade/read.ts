@@ -1,4 +1,3 @@
-import { sameValue } from "../../../provider/grpc/detailed-diff";
 import type { Live, Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { isLasting } from "../charts/containers";
@@ -7,7 +6,6 @@ import { inspectChart } from "../live/chart/preview";
 import { missingPaths } from "../live/missing-paths";
 import { unkeptRefusals } from "../live/unkept-data";
 import { replacedPods } from "./changes";
-import { noteAnswers } from "./edits";
 import { inspect, type ReleaseInspection } from "./inspect";
 import { progressOf, versionsIn } from "./record";
 import { leavesOf, sameVersions, type Versions } from "./versions";
@@ -96,8 +94,6 @@ export function withUpgrade(
             await unkeptRefusals(reader, news, workloadsOf(newest), declared.namespace),
           ),
         };
-      if (sameVersions(versions, news.versions) && !sameValue(newest.config ?? {}, news.values))
-        await noteAnswers(reader, news);
       const all: ReleaseInspection[] = [
         inspect(newest, versions, news),
         ...(chart ? await inspectChart(newest, declared, { ...news, chart }) : []),

@@ -94,11 +94,12 @@ export async function awaitWebApps(
   namespace: string,
   apps: readonly WebAppBackend[],
   newPods: NewPods = {},
+  passes = isAnswer,
 ): Promise<Response[]> {
   let responses: Response[] = [];
   const check = async () => {
     responses = await askWebApps(cluster, workers, namespace, apps, newPods);
-    const failing = responses.find((one) => !isAnswer(one));
+    const failing = responses.find((response) => !passes(response));
     if (failing !== undefined) cluster.session.progress(`waiting: ${describeResponse(failing)}`);
     return failing === undefined;
   };
@@ -107,19 +108,24 @@ export async function awaitWebApps(
 }
 
 /**
- * Waits for the web apps that answered before a change.
- * @param answered their URLs
+ * Waits for the web apps of a release that has changed.
+ * @param answered the URLs that are known to have answered before
  * @returns a clause about those that do not answer now; undefined if all do
  */
-export async function lostWebApps(
+export async function failingWebApps(
   cluster: Ways<Session>,
   { namespace, upgrade }: { readonly namespace: string; readonly upgrade: UpgradePlan },
   answered: readonly string[],
   newPods: NewPods,
 ): Promise<string | undefined> {
-  const apps = upgrade.webApps.filter((app) => answered.includes(urlOf(app)));
-  const responses = await awaitWebApps(cluster, upgrade.workers, namespace, apps, newPods);
-  const failing = responses.filter((one) => !isAnswer(one));
+  const apps = upgrade.webApps.filter(({ isUnchecked }) => !isUnchecked);
+  const maySayNothing = apps
+    .filter((app) => app.isOfIngress && !answered.includes(urlOf(app)))
+    .map(urlOf);
+  const passes = (response: Response) =>
+    isAnswer(response) || (response.status === 0 && maySayNothing.includes(response.url));
+  const responses = await awaitWebApps(cluster, upgrade.workers, namespace, apps, newPods, passes);
+  const failing = responses.filter((response) => !passes(response));
   if (failing.length === 0) return undefined;
-  return `${failing.map(describeResponse).join(", and ")} after ${answerSeconds} s, although it answered before`;
+  return `${failing.map(describeResponse).join(", and ")} after ${answerSeconds} s`;
 }

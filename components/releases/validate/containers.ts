@@ -73,9 +73,10 @@ function sourceFindings({ isRefused }: Draft, name: string, release: DraftReleas
     return containerKeys.some((field) => field in release)
       ? found(at("image"), missingImage)
       : found(at("chart"), "is missing; write a line like `chart: charts/visits`");
+  const ofCharts = ["metrics", "host", ...(release.healthcheck === "none" ? ["healthcheck"] : [])];
   if (source === "chart")
     return stray(
-      [...containerKeys.filter((field) => field !== "metrics" && field !== "host"), "programs"],
+      [...containerKeys.filter((field) => !ofCharts.includes(field)), "programs"],
       "is for releases from images, and a `chart` takes only `values`; remove this",
     );
   const isEmpty = release.programs !== undefined && Object.keys(release.programs).length === 0;

@@ -7,13 +7,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { renderLock } from "../../../artifacts/lock";
 import { everyArtifact } from "../../support/artifacts";
-import {
-  type Document,
-  documentOf,
-  inventories,
-  siteOf,
-  stackDocument,
-} from "../../support/stacks";
+import { type Document, inventories, siteOf, stackDocument } from "../../support/stacks";
 
 const root = join(__dirname, "../../..");
 
@@ -53,14 +47,6 @@ test.each(inventories)("the example %s has the defaults, and causes no warning",
   // Without a PATH, there may be no Helm.
   const warnings = check(name).stdout.match(/^warning: (?!.*has no Helm).*/gm);
   expect([stackDocument(name)["defaults"], warnings]).toEqual([2027, null]);
-});
-
-test("--expand prints an inventory that means the same without its `defaults`", () => {
-  const { status, stdout } = check("pi", root, "--expand");
-  expect([status, stdout]).toEqual([0, expect.stringContaining("# Four Raspberry Pi")]);
-  expect(siteOf(documentOf(stdout.replace("defaults: 2027", "")))).toEqual(
-    siteOf(stackDocument("pi")),
-  );
 });
 
 test("it lists hosts, layers and releases", () =>

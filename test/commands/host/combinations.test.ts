@@ -143,6 +143,9 @@ async function run(given: Case, world: World, journal: Journal, transcript: stri
       formers,
       running: running.map(({ name }) => name),
       dead: [],
+      installed: {},
+      halfWritten: [],
+      leftBehind: {},
       damaged: [],
       done: [],
     });

@@ -48,7 +48,11 @@ describe("the published port of a web app", () => {
     [
       "ports: [8100:80]",
       "the site has no load balancer or node at home",
-      { hosts: Object.fromEntries(rented), dns: undefined, kubernetes: { version: "v1.36.8" } },
+      {
+        hosts: Object.fromEntries(rented),
+        dns: undefined,
+        kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2 },
+      },
     ],
   ])("%s is not kept: %s", (fields, why, sections = {}) => {
     const { release, said } = alone(fields, {}, sections);

@@ -10,5 +10,5 @@ test.each([
     "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl";
   const services = `shop: { image: "shop:1", volumes: ${volumes} }\nvolumes: { data: {} }`;
   const { said } = imported(services, {}, { backups: backups && { ...backups, hostKey } });
-  expect(said.includes("It is in `backups.releases`")).toBe(isAdded);
+  expect(said.includes("It is backed up every night")).toBe(isAdded);
 });

@@ -194,7 +194,7 @@ describe("ingress routes", () => {
     }));
 
   test("a port on the home network does not become an ingress route on the internet", () => {
-    const web = { domain: "example.org", certificates: "letsencrypt" };
+    const web = { domain: "example.org", certificates: "letsencrypt", from: "internet" };
     const page = { name: "shop", service, port: 8000, from: "home" };
     expect(alone("ports: [8000:8000]", {}, { web }).release).toMatchObject({ page });
     expect(alone(labels("shop"), {}, { web }).release["page"]).toEqual({ ...page, port: 80 });

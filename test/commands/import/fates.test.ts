@@ -26,7 +26,7 @@ test("on a worker, folders outside the project stay, and each mount has a row", 
     "../usb | shop:/output | `path` on pi3 | stay where they are",
     "./a.conf | shop:/a.conf | `files` | are in the inventory",
     "/var/run/docker.sock | shop:/sock | nothing | are left out",
-    expect.stringContaining("No backup or rollback covers it"),
+    expect.stringContaining("stop the old container first"),
   ]);
   expect(release).toMatchObject({ host: "pi3", volumes: { "/output": { path: "/srv/usb" } } });
   expect(said).not.toContain("pi3:/home");

@@ -7,7 +7,6 @@ import { roleFaults } from "../../../commands/init/fit";
 import { nameOf, parseFacts, unfitness } from "../../../commands/init/plan";
 import { proposeRoles } from "../../../commands/init/proposal";
 import { subjectsOf } from "../../../commands/trust/subjects";
-import { expandDefaults } from "../../../inventory/default-flags";
 
 test.each([
   ["den=me@192.168.1.11", "debian", "den"],
@@ -66,15 +65,10 @@ test.each([
 const ten = Array.from({ length: 10 }, (_, n) => `n${n}=192.168.1.${n + 10}`);
 
 test.each([
-  [["a=192.168.1.11"], { defaultHost: "a", localCharts: true, colocate: true }, ["a"], "a"],
-  [ten, { defaultHost: "n0", localCharts: true, colocate: true }, ["n0", "n1"], "n1"],
-  [
-    ["vps=5.9.10.11", "a=192.168.1.11"],
-    { defaultHost: "a", localCharts: true, colocate: true },
-    ["a"],
-    "vps",
-  ],
-  [["vps=5.9.10.11"], { defaultHost: "vps", localCharts: true, colocate: true }, undefined, "vps"],
+  [["a=192.168.1.11"], { defaultHost: "a" }, ["a"], "a"],
+  [ten, { defaultHost: "n0" }, ["n0", "n1"], "n1"],
+  [["vps=5.9.10.11", "a=192.168.1.11"], { defaultHost: "a" }, ["a"], "vps"],
+  [["vps=5.9.10.11"], { defaultHost: "vps" }, undefined, "vps"],
   [["a=192.168.1.11,control-plane,worker,storage,/dev/disk/by-id/one"], {}, ["a"], "a"],
   [["a=192.168.1.11,monitoring"], undefined, ["a"], "a"],
 ])("the complete site of %j is valid", (texts, volumes, servers, backupHost) => {
@@ -83,7 +77,7 @@ test.each([
     "stacks/home.yaml"
   ]!;
   expect(subjectsOf({ file: "home.yaml", text }).size).toBe(texts.length);
-  const written = expandDefaults(parse(text)).value as {
+  const written = parse(text) as {
     volumes?: object;
     dns?: { hosts: string[] };
     backups: object;
@@ -91,6 +85,6 @@ test.each([
   expect([written.volumes, written.dns?.hosts, written.backups]).toEqual([
     volumes,
     servers,
-    { to: `${backupHost}:/srv/backups`, allReleases: true },
+    { to: `${backupHost}:/srv/backups` },
   ]);
 });

@@ -12,6 +12,7 @@ import { parseHostKey } from "../../../provider/ssh/host-key";
 import { MaasSimulator } from "../../devices/maas/simulator";
 
 const inventory = (more = "") => `site: rack
+defaults: 2027
 classes: { box: { architecture: amd64 } }
 hosts:
   zotac: { class: box, address: 192.0.2.10, mesh: 10.66.0.10, roles: [load-balancer] }

@@ -4,7 +4,7 @@ import type { Survey } from "../../../components/health/topic";
 import type { Answer } from "../../../provider/kind";
 import { documents } from "../../components/storage/golden-cluster";
 import { certifiedFor } from "../../support/certificate";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 
 export const DAY = 86_400;
 export const now = Math.floor(Date.now() / 1000);
@@ -12,9 +12,9 @@ export const ago = (seconds: number) => String(now - seconds);
 export const inDays = (days: number) => new Date((now + days * DAY) * 1000).toUTCString();
 export const WEB_APP = "https://files.home.internal/";
 
-export const lab = siteOf(withoutDefaults("lab"));
+export const lab = siteOf(stackDocument("lab"));
 export const monitoredLab = {
-  ...withoutDefaults("lab"),
+  ...stackDocument("lab"),
   classes: {
     gate: { architecture: "amd64", roles: ["load-balancer", "monitoring"] },
     node: { architecture: "amd64", roles: ["control-plane", "worker", "storage"] },
@@ -26,7 +26,12 @@ export const fullSite = siteOf({
   ...monitoredLab,
   releases: {},
   backups: { to: "/srv/home/backups" },
-  web: { domain: "home.internal", certificates: "own", pages: { files: "http://192.0.2.5:5000" } },
+  web: {
+    domain: "home.internal",
+    certificates: "own",
+    startPage: false,
+    pages: { files: "http://192.0.2.5:5000" },
+  },
 });
 
 /** Each repository has a backup of its host. @param others further archives in that of node1 */
@@ -148,6 +153,7 @@ export const healthy: Answers = {
   arp: answer({ own: "", replies: "" }),
   unwritable: answer({}),
   unkept: answer({}),
+  enforcer: answer({ problems: "" }),
   Prometheus: answer({ body: "ready" }),
   Alertmanager: answer({ body: "[]" }),
   "failing notifications": failedNotifications(),

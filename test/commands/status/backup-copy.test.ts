@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { copyOf } from "../../../commands/status/topics/backup-copy";
 import type { Answer } from "../../../provider/kind";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 import { ago, answer, DAY, now } from "./answers";
 
 /** @param facts absent if the host that copies is offline */
 function judged(facts?: Answer["facts"]): string[] {
-  const document = withoutDefaults("lab");
+  const document = stackDocument("lab");
   if (facts === undefined) document.hosts["node3"]!["state"] = "offline";
   const copyTo = { endpoint: "https://s3.example.com", bucket: "vault" };
   const site = siteOf({ ...document, backups: { to: "node3:/srv/kept", copyTo } });

@@ -1,7 +1,7 @@
 /** What the status says about applications' data. That hosts answer like this is shown in test/lab/storage/data-guards and its neighbours. */
 import { describe, expect, test } from "vitest";
 import { renderReport } from "../../../commands/status/render";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 import {
   ago,
   answer,
@@ -219,21 +219,22 @@ test("a backup disk that is not mounted is named, however new the last backup is
 });
 
 describe("volumes that may be intended as they are", () => {
-  const uncovered = "volume wiki/wiki-data: no backup covers it (30 MiB)";
+  const withoutBackups = (wiki: object) =>
+    siteOf({
+      ...monitoredLab,
+      releases: { wiki: { image, volumes: { "/data": "1Gi" }, ...wiki } },
+    });
 
   test("are listed below the layers, and need nobody", () =>
-    expect(renderReport(look({}, siteWith({}, {})))).toMatch(
-      /nothing needs you\n[^]*\n\n-- volume wiki\/wiki-data: no backup covers it \(30 MiB\)\n +Add `wiki: \{\}` to `backups.releases`/,
+    expect(renderReport(look({}, withoutBackups({})))).toMatch(
+      /nothing needs you\n[^]*\n\n-- volume wiki\/wiki-data: no backup covers it \(30 MiB\)\n +Add a `backups` section/,
     ));
 
-  test.each<[object, object, string[]]>([
-    [{}, { folders: ["/srv/home/films"] }, [uncovered]],
-    [{}, { folders: ["/srv/home"] }, []],
-    [{}, { folders: ["/"] }, []],
-    [{ allow: ["no-backup"] }, {}, []],
-  ])("a release with %o, and backups with %o", (wiki, backups, expected) =>
-    expect(noted({}, siteWith(wiki, backups))).toEqual(expected),
-  );
+  test("are not listed for a release that is backed up, or that needs no backup", () =>
+    expect([
+      noted({}, siteWith({}, {})),
+      noted({}, withoutBackups({ allow: ["no-backup"] })),
+    ]).toEqual([[], []]));
 
   test("a release's backup covers its writable path, and a read-only one needs none", () => {
     const volumes = {
@@ -275,7 +276,7 @@ describe("volumes that may be intended as they are", () => {
 });
 
 describe("ARP", () => {
-  const lab = withoutDefaults("lab");
+  const lab = stackDocument("lab");
   const kubernetes = {
     ...(lab["kubernetes"] as object),
     address: "10.77.0.9",
@@ -318,13 +319,13 @@ describe("a local volume", () => {
   const all = { ...healthy, claims: answer({ claims: "" }), unmounted: answer({}) };
 
   test("is listed from its node, and needs a backup like any other", () => {
-    const found = (backups?: object) =>
-      report({ all, node1: { local: copy } }, siteWith(wiki, backups));
+    const found = (site = siteWith(wiki)) => report({ all, node1: { local: copy } }, site);
+    const withoutBackups = siteOf({ ...monitoredLab, releases: { wiki: { image, ...wiki } } });
     expect(found().layers["volumes"]).toEqual({
       state: "ok",
       summary: "1 volume in use, 1 covered by backups",
     });
-    expect(found({ folders: ["/etc"] }).notes.map(({ problem }) => problem)).toEqual([
+    expect(found(withoutBackups).notes.map(({ problem }) => problem)).toEqual([
       "no backup covers it (2.0 MiB)",
     ]);
   });

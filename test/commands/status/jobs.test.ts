@@ -1,11 +1,11 @@
 /** What `status` says about scheduled jobs. That a cluster answers like this is shown in test/lab/applications/library-and-jobs.test.ts. */
 import { expect, test } from "vitest";
 import { jobs } from "../../../commands/status/topics/jobs";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, conditions, now, objects, surveyOf } from "./answers";
 
 const site = siteOf({
-  ...withoutDefaults("lab"),
+  ...stackDocument("lab"),
   releases: {
     tidy: { image: "a:1", schedule: "* * * * *" },
     paused: { image: "a:1", schedule: "* * * * *", replicas: 0 },

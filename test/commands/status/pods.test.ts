@@ -1,7 +1,7 @@
 /** Pods that are missing or were evicted. Not proved here: that a real cluster lists them like this. */
 import { expect, test } from "vitest";
 import { leaseLabel } from "../../../components/lifecycle/lease";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, type Answers, DAY, node, now, objects, podOf, problems, report } from "./answers";
 
 const time = (secondsAgo: number) => new Date((now - secondsAgo) * 1000).toISOString();
@@ -16,12 +16,20 @@ const programs = {
   paused: { image, replicas: 0 },
   proxy: { image, network: "db-admin" },
 };
-const site = siteOf({ ...withoutDefaults("lab"), releases: { wiki: { programs } } });
+const site = siteOf({ ...stackDocument("lab"), releases: { wiki: { programs } } });
 const [db, admin] = [podOf("wiki", "db"), podOf("wiki", "db-admin")];
 
 function backup(renewedAgo: number): Answers {
   const spec = { holderIdentity: "backup", renewTime: time(renewedAgo), leaseDurationSeconds: 90 };
-  const items = [{ metadata: { labels: { [leaseLabel]: "wiki" } }, spec }];
+  const items = [
+    {
+      metadata: {
+        labels: { [leaseLabel]: "wiki" },
+        annotations: { "croft.internal/operation": "backup" },
+      },
+      spec,
+    },
+  ];
   return { leases: answer({ leases: JSON.stringify({ items }) }) };
 }
 

@@ -73,14 +73,9 @@ test.each([
   expect(layers["volumes"]?.summary).toBe(`5 volumes in use, ${covered} covered by backups`);
 });
 
-test("a path that the hosts' backups exclude is not covered", () => {
-  const backups = { folders: ["/"], releases: {} };
-  expect(uncoveredWarnings(siteWith({}, backups))).toEqual([]);
-  const site = siteWith({}, { ...backups, exclude: ["/srv/home"] });
-  const advice = expect.stringContaining("Add `app: {}` to `backups.releases`");
-  expect(uncoveredWarnings(site).filter((text) => text.includes("my scans"))).toEqual([advice]);
-  const following = siteWith({}, { ...backups, exclude: ["/srv/home"], releases: { app: {} } });
-  expect([uncoveredWarnings(following), look({}, following).notes]).toEqual([[], []]);
+test("a path that the hosts' backups exclude is still in its release's", () => {
+  const site = siteWith({}, { folders: ["/"], releases: {}, exclude: ["/srv/home"] });
+  expect([uncoveredWarnings(site), look({}, site).notes]).toEqual([[], []]);
 });
 
 test("a path whose backup has shrunk is named as it is written", () => {

@@ -1,6 +1,6 @@
 /** The variables' names are from NUT's docs/nut-names.txt. test/lab/operation/ups has the answers of a real upsc. */
 import { expect, test } from "vitest";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, type Answers, report } from "./answers";
 
 const reporting = (status: string, more = "battery.charge: 97\nbattery.runtime: 1500\n") => ({
@@ -8,7 +8,7 @@ const reporting = (status: string, more = "battery.charge: 97\nbattery.runtime: 
 });
 
 function judged(changes: Record<string, Answers>, ups: object = { host: "gate" }) {
-  const { layers, attention } = report(changes, siteOf({ ...withoutDefaults("lab"), ups }));
+  const { layers, attention } = report(changes, siteOf({ ...stackDocument("lab"), ups }));
   const ours = attention.filter(({ subject, problem }) => /\bups\b/i.test(`${subject} ${problem}`));
   return [layers["ups"]!.summary, ...ours.map(({ subject, problem }) => `${subject}: ${problem}`)];
 }

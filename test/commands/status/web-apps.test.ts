@@ -2,12 +2,12 @@
 import { expect, test } from "vitest";
 import { failingReleases, reportOf } from "../../../commands/status/report";
 import type { Examination } from "../../../components/health";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, inDays, node, objects, pod, podOf, response, surveyOf } from "./answers";
 
 const url = "https://wiki.home.internal/";
 const site = siteOf({
-  ...withoutDefaults("lab"),
+  ...stackDocument("lab"),
   web: { domain: "home.internal", certificates: "own" },
   releases: { wiki: { image: "wiki:1", page: { name: "wiki", port: 80 } } },
 });

@@ -44,6 +44,7 @@ describe.runIf(has("sshd"))("fetching host keys", () => {
   });
 
   const inventory = (more: { gate?: string; inner?: string; extra?: string } = {}) => `site: home
+defaults: 2027
 classes: { box: { architecture: amd64 } }
 hosts:
   # The way in.

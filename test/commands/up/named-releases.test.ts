@@ -40,7 +40,7 @@ function documentWith(releases: object, more: object = {}): Document {
     name,
     { ...(one as object), host: worker },
   ]);
-  const backups = { to: `${first}:/srv/backups`, allReleases: true };
+  const backups = { to: `${first}:/srv/backups` };
   const mesh = { ...(document["mesh"] as object), endpoint: "home.example.org" };
   return { ...document, mesh, web, backups, releases: Object.fromEntries(placed), ...more };
 }

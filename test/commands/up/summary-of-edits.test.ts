@@ -21,7 +21,7 @@ function recorded({ releases, web, kubernetes }: Edit) {
     classes: { pc: { architecture: "amd64" } },
     hosts: { nuc: { class: "pc", address: "192.168.1.11", mesh: "10.66.0.1", roles } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24", endpoint: "home.example.org" },
-    kubernetes: { version: "v1.36.8", ...kubernetes },
+    kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2, ...kubernetes },
     web: {
       domain: "home.internal",
       certificates: "own",

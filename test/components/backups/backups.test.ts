@@ -140,7 +140,7 @@ test("an external server gets a key of each host", async () => {
   expect(JSON.stringify(files)).toContain("backups ssh-ed25519 BBBB");
   // Broken by: an input that is left out. The provider requires all of them.
   const backup = recording.one("croft:backups:HostBackup", "backups-gate1");
-  expect([...Object.keys(backup.inputs), ...kind.optional!].sort()).toEqual(
+  expect([...new Set([...Object.keys(backup.inputs), ...kind.optional!])].sort()).toEqual(
     Object.keys(kind.onChange).sort(),
   );
 });

@@ -31,6 +31,7 @@ const tags = { toy: tag };
 function inventory(toy: object, more: object = {}, a = "") {
   const base = documentOf(`
 site: hut
+defaults: 2027
 classes: { pc: { architecture: amd64, roles: [worker] }, pi: { architecture: arm64, roles: [worker] } }
 hosts:
   a: { class: pc, address: 192.168.1.21, mesh: 10.66.0.21${a} }
@@ -38,7 +39,7 @@ hosts:
   c: { class: pi, address: 192.168.1.23, mesh: 10.66.0.23 }
   d: { class: head, address: 192.168.1.24, mesh: 10.66.0.24 }
 mesh: { kind: wireguard, network: 10.66.0.0/24 }
-kubernetes: { version: v1.36.8, parallelReleases: 2 }
+kubernetes: { version: v1.36.8, containerd: 2.2.0, parallelReleases: 2 }
 `);
   const classes = {
     ...(base["classes"] as object),

@@ -10,7 +10,7 @@ import { planCluster } from "../../../components/kubernetes/plan";
 import type { Host, Site } from "../../../inventory/site";
 import { ancestors, difference } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
-import { recordingOf, withoutDefaults } from "../../support/stacks";
+import { recordingOf, stackDocument } from "../../support/stacks";
 
 const release = { namespace: "web", chart: "charts/visits", values: {}, pages: [] };
 const wiki = { ...release, name: "wiki", pages: [{ name: "wiki", service: "http", port: 80 }] };
@@ -113,8 +113,8 @@ test("CoreDNS queries the servers for the site's domains only, and the owner's C
 });
 
 test("`dns` changes two hosts, one after another, and then CoreDNS", async () => {
-  const before = await recordingOf(withoutDefaults("lab"));
-  const { resources } = await recordingOf({ ...withoutDefaults("lab"), dns: {} });
+  const before = await recordingOf(stackDocument("lab"));
+  const { resources } = await recordingOf({ ...stackDocument("lab"), dns: {} });
   const [first, second] = ["croft:host:Service dns-gate", "croft:host:Service dns-node1"];
   const cluster = "croft:kubernetes:Cluster kubernetes";
   const { added, changed } = difference(before.resources, resources);
@@ -125,6 +125,8 @@ test("`dns` changes two hosts, one after another, and then CoreDNS", async () =>
   expect(changed).toEqual({
     "croft:host:Files gate": ["files"],
     "croft:host:Files node1": ["files"],
+    "croft:host:Firewall gate": ["rules"],
+    "croft:host:Firewall node1": ["rules"],
     "croft:host:Packages gate": ["packages"],
     "croft:host:Packages node1": ["packages"],
     [cluster]: ["corefile"],
@@ -134,10 +136,11 @@ test("`dns` changes two hosts, one after another, and then CoreDNS", async () =>
 });
 
 test("a single host without a cluster answers alone", async () => {
-  const { site, mesh, hosts } = withoutDefaults("lab");
+  const { site, defaults, mesh, hosts } = stackDocument("lab");
   const classes = { gate: { architecture: "arm64" } };
   const { resources } = await recordingOf({
     site,
+    defaults,
     mesh,
     classes,
     hosts: { gate: hosts["gate"]! },

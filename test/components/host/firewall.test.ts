@@ -182,7 +182,7 @@ test.each([
 );
 
 test("with `firewall`, a balancer at home closes only its private ports, and one that faces the internet keeps its rules", () => {
-  const site = { ...smallSite(), firewall: true };
+  const site = smallSite({ firewall: true });
   const { firewall, homeFirewall } = planHost(
     layers,
     site,

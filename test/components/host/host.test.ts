@@ -9,7 +9,7 @@ import type { Host, Role, Site } from "../../../inventory/site";
 import { golden } from "../../support/golden";
 import { record } from "../../support/record";
 import { host, smallSite } from "../../support/site";
-import { siteOf, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 
 const site = smallSite();
 const [gate1, , node1] = site.hosts;
@@ -30,12 +30,12 @@ test("a host gets the packages of its roles, of the mesh's carriers, and for wha
   ];
   const ofStorage = ["catatonit", "crun", "lvm2", "podman", "python3-rados"];
   const packagesOf = (of: Host, on = site) => planHost(layers, on, of).packages;
-  const lab = siteOf(withoutDefaults("lab"));
+  const lab = siteOf(stackDocument("lab"));
   const [, labNode] = lab.hosts;
   expect(packagesOf(gate1!)).toEqual([...everywhere, "haproxy", "socat"].sort());
   expect(packagesOf(node1!)).toEqual([...everywhere, ...ofNode].sort());
   expect(packagesOf(labNode!, lab)).toEqual(
-    [...everywhere, ...ofNode, ...ofStorage, "ceph-fuse", "python3-cephfs"].sort(),
+    [...everywhere, ...ofNode, ...ofStorage, "ceph-fuse", "nftables", "python3-cephfs"].sort(),
   );
   expect(packagesOf({ ...labNode!, architecture: "arm64" }, lab)).not.toContain("ceph-fuse");
   const both = { ...site, mesh: { ...site.mesh, carriers: ["wireguard", "tinc"] as const } };

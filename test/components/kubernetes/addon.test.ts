@@ -20,6 +20,7 @@ const recorded = smallSite({
   },
   kubernetes: {
     version: "v1.36.2",
+    parallelReleases: 2,
     containerd: "2.2.0",
     podNetwork: "10.244.0.0/16",
     serviceNetwork: "10.96.0.0/16",

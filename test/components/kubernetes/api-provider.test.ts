@@ -1,9 +1,9 @@
 /** The provider of the cluster's objects. What its settings do is shown in test/lab/setup/single-node.test.ts. */
 import { expect, test } from "vitest";
-import { recordingOf, withoutDefaults } from "../../support/stacks";
+import { recordingOf, stackDocument } from "../../support/stacks";
 
 test("the provider adopts objects that exist, and puts edited fields back", async () => {
-  const { one } = await recordingOf(withoutDefaults("lab"));
+  const { one } = await recordingOf(stackDocument("lab"));
   expect(one("pulumi:providers:kubernetes", "kubernetes").inputs).toMatchObject({
     upsertExistingObjects: "true",
     enablePatchForce: "true",
@@ -15,10 +15,11 @@ test("the provider adopts objects that exist, and puts edited fields back", asyn
 test("each object keeps the resource that existing sites have for it", async () => {
   const page = { name: "visits", service: "visits", port: 80 };
   const { resources } = await recordingOf({
-    ...withoutDefaults("lab"),
+    ...stackDocument("lab"),
     web: {
       domain: "lab.internal",
       certificates: "own",
+      startPage: false,
       pages: { router: "http://192.168.1.1" },
     },
     releases: { visits: { chart: "charts/visits", page } },
@@ -36,6 +37,7 @@ test("each object keeps the resource that existing sites have for it", async () 
     "ConfigMap outside: web of croft:web:Web web",
     "DaemonSet croft-web: web of croft:web:Web web",
     "Deployment croft-volumes: volumes of croft:volumes:Volumes volumes",
+    "Ingress fallback: web.fallback of croft:web:Web web",
     "Ingress keyring: web.keyring of croft:web:Web web",
     "Ingress visits-page: web-visits of croft:web:Web web",
     "IngressClass croft-web: web of croft:web:Web web",
@@ -45,6 +47,7 @@ test("each object keeps the resource that existing sites have for it", async () 
     "RoleBinding croft-volumes: volumes of croft:volumes:Volumes volumes",
     "Secret router-page: web-router of croft:web:Web web",
     "Secret visits-page: web-visits of croft:web:Web web",
+    "Service fallback: web.fallback of croft:web:Web web",
     "ServiceAccount croft-web: web of croft:web:Web web",
     "StorageClass shared: volumes of croft:volumes:Volumes volumes",
   ]);

@@ -8,11 +8,11 @@ import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind
 import { type ClusterPlan, planCluster } from "../../../components/kubernetes/plan";
 import { renderKubeadm } from "../../../components/kubernetes/render-kubeadm";
 import { renderKubeletOptions } from "../../../components/kubernetes/render-kubelet";
-import { siteOf, stackDocument, withoutDefaults } from "../../support/stacks";
+import { siteOf, stackDocument } from "../../support/stacks";
 import { access, FakeSession } from "./fake-session";
 import { controlPlaneInputs, nodeInputs } from "./node-inputs";
 
-const plan = planCluster(siteOf(withoutDefaults("lab")))!;
+const plan = planCluster(siteOf(stackDocument("lab")))!;
 const kubeadm = (fields: Partial<ClusterPlan>) =>
   renderKubeadm({ ...plan, ...fields }, plan.controlPlanes[0]!);
 
@@ -44,7 +44,7 @@ test("a flag of the owner replaces that of hardening, and its value stays a stri
 });
 
 test("the kubelet has a drop-in only if there are options", () => {
-  expect(renderKubeletOptions(plan)).toBe("");
+  expect(renderKubeletOptions({ ...plan, kubeletConfig: {} })).toBe("");
   expect(renderKubeletOptions({ ...plan, kubeletConfig: { maxPods: 200, providerID: "no" } })).toBe(
     'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: 200\nproviderID: "no"\n',
   );
@@ -54,7 +54,7 @@ const hardened = { ...controlPlaneInputs, configuration: kubeadm({ hardened: tru
 const plain = { ...controlPlaneInputs, configuration: kubeadm({ hardened: false }) };
 const oneOff = { ...hardened, peers: [access("node1"), access("node2", { offline: true })] };
 const refusal =
-  "node2 may be unable to decrypt Secrets; run `npx croft up` with `kubernetes.hardened: false` while all control planes are on, and then write `true` again";
+  "node2 may be unable to decrypt Secrets; run `npx croft up` with `kubernetes.hardened: false` while all control planes are on, and then remove that line";
 
 test.each([
   ["begins to encrypt beside others with the key", hardened, plain, {}, []],
@@ -68,7 +68,7 @@ test.each([
   expect(await encryptionFaults(session, declared, live)).toEqual(faults);
 });
 
-test("on a site with `defaults`, the advice to write `hardened: false` and then `true` is accepted", async () => {
+test("the advice to write `hardened: false` and then to remove it is accepted", async () => {
   const inputsWith = (fields: object) => {
     const document = stackDocument("lab");
     Object.assign(document["kubernetes"] as object, fields);
@@ -82,7 +82,7 @@ test("on a site with `defaults`, the advice to write `hardened: false` and then 
 
   expect(await encryptionFaults(withoutKey, inputsWith({}), plain)).toEqual([refusal]);
   expect(await encryptionFaults(withoutKey, unhardened, plain)).toEqual([]);
-  expect(await encryptionFaults(withKey, inputsWith({ hardened: true }), unhardened)).toEqual([]);
+  expect(await encryptionFaults(withKey, inputsWith({}), unhardened)).toEqual([]);
 });
 
 test.each([

@@ -9,7 +9,7 @@ const site = siteOf({ ...stackDocument("lab"), backups: { to: "gate:/srv/backups
 const plan = planBackups(site).find(({ host }) => host.name === "node1")!;
 const warning =
   "Croft 0.1.0 has made it, so it may be corrupt if it has a database that ran on node1.";
-const stale: unknown = expect.stringMatching(/may have stale data.*"From 0.2.0"/);
+const stale: unknown = expect.stringMatching(/may have stale data.*"From 0.2.0 or older"/);
 
 test.each([
   ["release@wiki@2026-12-20T02.00.00Z", "", [warning]],

@@ -15,17 +15,19 @@ const off = inventory(releases, { networkPolicies: false });
 const addon = "croft:kubernetes:Addon";
 const enforcement = "croft:network-policies:Enforcement policies-solo";
 
-test("the option adds its own resources, and changes only the nodes' packages", async () => {
+test("the option adds its own resources, and changes only the nodes' watchdog", async () => {
   const [before, after] = [await recordingOf(off), await recordingOf(on)];
   expect(after.names.filter((name) => !before.names.includes(name))).toEqual([
     "croft:host:Service policies-solo",
     `${addon} policies`,
     `${addon} policies-db`,
+    `${addon} policies-shop`,
+    "croft:network-policies:Connections policies",
     enforcement,
     "croft:network-policies:NetworkPolicies policies",
   ]);
   const { changed } = difference(before.resources, after.resources);
-  expect(Object.keys(changed)).toEqual(["croft:host:Packages solo"]);
+  expect(Object.keys(changed)).toEqual(["croft:host:Service solo.firewall"]);
 });
 
 test("releases wait for their policies, and the enforcer is deleted before the unit that removes its table", async () => {

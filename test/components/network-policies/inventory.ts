@@ -4,10 +4,11 @@ export const image = "docker.io/library/ghost:6.0.0";
 
 export const page = (from: string) => ({ name: "app", port: 80, from });
 
-/** A node at home and a rented server, with `kubernetes.networkPolicies`. */
+/** A node at home and a rented server. */
 export function inventory(releases: object, kubernetes: object = {}): Document {
   return {
     site: "home",
+    defaults: 2027,
     classes: {
       box: { architecture: "amd64", roles: ["control-plane", "worker"] },
       rented: { architecture: "amd64", roles: ["load-balancer"], facing: "internet" },
@@ -25,8 +26,8 @@ export function inventory(releases: object, kubernetes: object = {}): Document {
       },
     },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", networkPolicies: true, ...kubernetes },
-    web: { domain: "home.internal", certificates: "own", from: "home" },
+    kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2, ...kubernetes },
+    web: { domain: "home.internal", certificates: "own" },
     releases,
   };
 }

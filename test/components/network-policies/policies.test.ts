@@ -4,7 +4,7 @@ import { parse, stringify } from "yaml";
 import { expandNodePeers } from "../../../components/kubernetes/node-peers";
 import { planPolicies } from "../../../components/network-policies/plan";
 import { renderPolicies } from "../../../components/network-policies/render-policies";
-import { fingerprintOf } from "../../../components/ports/plan";
+import { fingerprintOf } from "../../../components/migrations/digests";
 import { siteOf } from "../../support/stacks";
 import { image, inventory, page } from "./inventory";
 
@@ -68,7 +68,7 @@ test.each([
 test("a web app that does not say who may visit it is as public as `web.from` makes it", () => {
   const document = inventory({ app: { image, page: { name: "app", port: 80 } } });
   expect(planPolicies(siteOf(document))[0]!.egress).toBeUndefined();
-  document["web"] = { domain: "home.internal", certificates: "own" };
+  document["web"] = { domain: "home.internal", certificates: "own", from: "internet" };
   expect(planPolicies(siteOf(document))[0]).toHaveProperty("egress");
 });
 
@@ -128,7 +128,7 @@ test("with IPv6 pods, only IPv6 networks are closed", () => {
 });
 
 test("a chart's pods are those of its namespace that belong to no other release", () => {
-  const chart = { chart: "charts/visits" };
+  const chart = { chart: "charts/visits", namespace: "default" };
   const releases = {
     db: { image, networkPolicy: { from: ["shop"] } },
     shop: chart,
@@ -137,7 +137,7 @@ test("a chart's pods are those of its namespace that belong to no other release"
   const others = { key: "app.kubernetes.io/instance", operator: "NotIn", values: ["till"] };
   expect(rendered("db", releases)[0]!.spec).toHaveProperty("ingress.0.from.1", {
     ...inNamespace("default"),
-    podSelector: { matchExpressions: [others] },
+    podSelector: { matchExpressions: [others, { ...others, key: "croft.internal/chart" }] },
   });
 });
 
@@ -178,10 +178,8 @@ test("a pod in its node's network is not selected, and the nodes may connect in 
   });
 });
 
-test("charts, and releases that run wholly in their node's network, get no policy", () =>
-  expect(plansOf({ hub: { image, network: "host" }, shop: { chart: "charts/visits" } })).toEqual(
-    [],
-  ));
+test("a release that runs wholly in its node's network gets no policy", () =>
+  expect(plansOf({ hub: { image, network: "host" } })).toEqual([]));
 
 test("an exception does not change what the release's Services follow", () => {
   const [plain, open] = [{}, { networkPolicy: { toHome: true } }].map((fields) =>

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { unprotectedWarnings } from "../../../components/exposure";
 import { planPolicies } from "../../../components/network-policies/plan";
 import { blockedWarnings, openChartWarnings } from "../../../components/network-policies/warnings";
 import { siteOf } from "../../support/stacks";
@@ -49,8 +48,8 @@ const object = (kind: string, spec: object) => ({
 test.each([
   ["wiki", false, [], 0, /^$/],
   ["wiki", true, [], 1, /^$/],
-  ["default", true, [], 0, /the namespace default is not its own/],
-  ["kube-system", true, [], 0, /is not its own/],
+  ["default", true, [], 1, /^$/],
+  ["kube-system", true, [], 1, /^$/],
   ["wiki", true, [object("Pod", { hostNetwork: true })], 0, /has `hostNetwork`/],
   ["wiki", true, [object("NetworkPolicy", { ingress: [{}] })], 1, /admits every pod/],
 ])(
@@ -59,17 +58,17 @@ test.each([
     const site = siteWith(
       objects,
       { namespace },
-      { kubernetes: { version: "v1.36.8", networkPolicies: true, chartPolicies } },
+      {
+        kubernetes: {
+          version: "v1.36.8",
+          containerd: "2.2.0",
+          parallelReleases: 2,
+          networkPolicies: true,
+          chartPolicies,
+        },
+      },
     );
     expect(planPolicies(site)).toHaveLength(count);
     expect(openChartWarnings(site).join()).toMatch(warning);
   },
 );
-
-test("a site gets one warning until its owner has decided on the firewall", () => {
-  const warnings = (more: object) => unprotectedWarnings(siteOf({ ...inventory({}), ...more }));
-  expect(warnings({})).toEqual([
-    expect.stringMatching(/add `firewall: true`.* explains `kubernetes.chartPolicies`/),
-  ]);
-  expect([true, false].flatMap((firewall) => warnings({ firewall }))).toEqual([]);
-});

@@ -5,7 +5,8 @@ import { renderPools } from "../../../components/service-addresses/render";
 import { planHost } from "../../../components/host/plan";
 import { webAppUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
-import { fingerprintOf, missingServiceFaults, planServices } from "../../../components/ports/plan";
+import { fingerprintOf } from "../../../components/migrations/digests";
+import { missingServiceFaults, planServices } from "../../../components/ports/plan";
 import { Ports } from "../../../components/ports/ports";
 import { deadEndFindings } from "../../../components/ports/validate-containers";
 import { layers } from "../../../components/layers";
@@ -20,7 +21,12 @@ import { inventoryOf, type Part } from "../support/inventory-of";
 const node: Part = { roles: ["control-plane", "worker"] };
 const gate: Part = { roles: ["load-balancer"] };
 const vps: Part = { roles: ["load-balancer"], facing: "internet" };
-const kubernetes = { version: "v1.36.2", serviceAddresses: ["192.168.1.240-192.168.1.242"] };
+const kubernetes = {
+  version: "v1.36.2",
+  containerd: "2.2.0",
+  parallelReleases: 2,
+  serviceAddresses: ["192.168.1.240-192.168.1.242"],
+};
 const address = "192.168.1.241";
 
 const siteOf = (hosts: Record<string, Part>, fields: object, more = {}) =>

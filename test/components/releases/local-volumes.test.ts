@@ -23,12 +23,13 @@ const nfs = { host: "a", directory: "/srv/home", mountPoint: "/srv/home" };
 function inventory(where: string | undefined, more: object = {}, b: object | false = {}) {
   const base = documentOf(`
 site: hut
+defaults: 2027
 classes: { box: { architecture: amd64 } }
 hosts:
   a: { class: box, roles: [control-plane, worker], address: 192.168.1.21, mesh: 10.66.0.21 }
   ${b ? `b: ${JSON.stringify({ class: "box", roles: ["worker"], address: "192.168.1.22", mesh: "10.66.0.22", ...b })}` : ""}
 mesh: { kind: wireguard, network: 10.66.0.0/24 }
-kubernetes: { version: v1.36.8 }
+kubernetes: { version: v1.36.8, containerd: 2.2.0 }
 `);
   const local = { host: where, volumes: { "/data": { size: "1Gi", local: true } } };
   const wiki = { image, ...(where === "shared" ? { volumes: { "/data": "1Gi" } } : local) };

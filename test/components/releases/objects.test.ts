@@ -124,10 +124,13 @@ test("of a Secret, only the paths are shown, even for annotations", () => {
 });
 
 // Broken by: upgrading first. Helm's patch of an edited Service would be invalid forever ("duplicate nodePort").
-test("edited objects are restored before Helm upgrades their release, and the next release waits for both", async () => {
+test("edited objects are restored before Helm upgrades their release, and a release `after` it waits for both", async () => {
   const [page] = smallSite().releases;
   const site = smallSite({
-    releases: [page!, { name: "next", namespace: "n", chart: page!.chart!, values: {}, pages: [] }],
+    releases: [
+      page!,
+      { name: "next", namespace: "n", chart: page!.chart!, values: {}, pages: [], after: ["page"] },
+    ],
   });
   const graph = await record(
     () => void datacentreOf("small", { site, artifacts: everyArtifact() }),

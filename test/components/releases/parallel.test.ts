@@ -49,10 +49,11 @@ test.each([
 });
 
 test("the setting changes no resource and no input", async () => {
-  const [ordered, parallel] = [await siteWith(undefined), await siteWith(4)];
-  const { edges, ...rest } = difference(ordered.resources, parallel.resources);
-  expect(rest).toEqual({ added: [], removed: [], changed: {} });
-  expect(edges["croft:releases:ReleaseObjects releases-other"]).toContain(
-    `- ${helm} releases-first`,
-  );
+  const [usual, wide] = [await siteWith(undefined), await siteWith(4)];
+  expect(difference(usual.resources, wide.resources)).toEqual({
+    added: [],
+    removed: [],
+    changed: {},
+    edges: {},
+  });
 });

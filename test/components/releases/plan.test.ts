@@ -13,8 +13,8 @@ const second = {
   values: { global: { region: "attic" } },
 };
 
-test("every release waits for the one before it in the inventory", () => {
-  expect(planReleases([first, second], { traefik: "aa", visits: "bb" }, false)).toEqual([
+test("a release waits for none that its `after` does not name", () => {
+  expect(planReleases([first, second], { traefik: "aa", visits: "bb" })).toEqual([
     {
       name: "traefik",
       namespace: "edge",
@@ -27,28 +27,25 @@ test("every release waits for the one before it in the inventory", () => {
       namespace: "web",
       chart: "charts/visits",
       values: { global: { region: "attic", chartDigest: "bb" } },
-      after: ["traefik"],
+      after: [],
     },
   ]);
 });
 
-const orderOf = (releases: readonly ChartRelease[], parallel: boolean) =>
-  planReleases(releases, {}, parallel).map(({ name, after }) => `${name}: ${after.join()}`);
+const orderOf = (releases: readonly ChartRelease[]) =>
+  planReleases(releases, {}).map(({ name, after }) => `${name}: ${after.join()}`);
 
-test.each([
-  [true, ["db: ", "queue: ", "app: db,queue", "wiki: "]],
-  [false, ["db: ", "queue: db", "app: queue", "wiki: app"]],
-])("`after` may name later releases (parallel: %s)", (parallel, order) => {
+test("`after` may name later releases", () => {
   const app = { ...first, name: "app", after: ["db", "queue"] };
   const others = ["wiki", "db", "queue"].map((name) => ({ ...first, name }));
-  expect(orderOf([app, ...others], parallel)).toEqual(order);
+  expect(orderOf([app, ...others])).toEqual(["db: ", "queue: ", "app: db,queue", "wiki: "]);
 });
 
-test("in parallel, a chart still waits for its Secret, which waits for the chart's `after`", () => {
+test("a chart waits for its Secret, which waits for the chart's `after`", () => {
   const wiki = { ...second, pages: [], secrets: { key: "given" }, after: ["traefik"] } as const;
   const around = { registries: [] } as unknown as Parameters<typeof withCharts>[2];
   const releases = withCharts([{ ...first, pages: [] }, wiki], "charts/programs", around);
-  expect(orderOf(releases, true)).toEqual([
+  expect(orderOf(releases)).toEqual([
     "traefik: ",
     "visits.secrets: traefik",
     "visits: visits.secrets",
@@ -56,7 +53,7 @@ test("in parallel, a chart still waits for its Secret, which waits for the chart
 });
 
 test("a site without releases plans none", () => {
-  expect(planReleases([], {}, false)).toEqual([]);
+  expect(planReleases([], {})).toEqual([]);
 });
 
 test("a chart's digest depends on the content of its files, and nothing else", () => {

@@ -98,10 +98,11 @@ describe("a filesystem of /etc/fstab", () => {
   test("may hold the volumes of the only node", () => {
     const solo = documentOf(`
 site: hut
+defaults: 2027
 classes: { box: { architecture: arm64, roles: [control-plane, worker] } }
 hosts: { pi: { class: box, address: 192.168.1.21, mesh: 10.66.0.21 } }
 mesh: { kind: wireguard, network: 10.66.0.0/24 }
-kubernetes: { version: v1.36.8 }
+kubernetes: { version: v1.36.8, containerd: 2.2.0 }
 `);
     const site = siteOf({ ...solo, releases: { wiki: { image, volumes: { "/c": "1Gi" } } } });
     expect(planAwaitedFolders(site)).toEqual([

@@ -150,7 +150,7 @@ test("a backup stops the whole release, and only new versions get one", () => {
 test("an upgrade of volumes without a backup gets a warning, unless that is allowed", () => {
   expect(said(before, upgraded).warnings).toEqual([
     "releases.wiki: the new version starts on its data without a backup, and the old one may be unable to read them afterwards. " +
-      "Add `wiki: {}` to `backups.releases`, and it is backed up first. If this is intended, add `allow: [upgrade-without-backup]` to releases.wiki.",
+      "Add a `backups` section, and it is backed up first. If this is intended, add `allow: [upgrade-without-backup]` to releases.wiki.",
   ]);
   expect(said({ ...before, manifest: "" }, upgraded).warnings).toEqual([]);
   for (const sections of [{}, { backups }])
@@ -316,7 +316,7 @@ test("an upgrade waits for the backups, and the next release for its check", asy
   const checks = graph.of("croft:releases:ReleaseCheck");
   expect(checks.map(({ name, secrets }) => [name, secrets])).toEqual([
     ["releases-next", ["kubeconfig", "secrets", "upgrade"]],
-    ["releases-visits", ["kubeconfig", "revision", "secrets", "upgrade"]],
+    ["releases-visits", ["kubeconfig", "secrets", "upgrade"]],
     ["releases-wiki", ["kubeconfig", "secrets", "upgrade"]],
   ]);
 });

@@ -18,6 +18,7 @@ describe.runIf(has("sshd"))("a script's command", () => {
     const addresses = { address: "192.168.1.1", mesh: "10.66.0.1", ssh: "127.0.0.1" };
     const inventory = {
       site: "t",
+      defaults: 2027,
       classes: { box: { architecture: "amd64" } },
       hosts: { one: { class: "box", ...addresses, port, hostKey } },
       mesh: { kind: "wireguard", network: "10.66.0.0/24" },

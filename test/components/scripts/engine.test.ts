@@ -58,7 +58,7 @@ describe.runIf(has("sshd", "engine", "sudo"))("scripts", { timeout: 480_000 }, (
     };
     const classes = { box: { architecture: "amd64" } };
     const mesh = { kind: "wireguard", network: "10.66.0.0/24" };
-    const text = stringify({ site: "t", classes, hosts, mesh, scripts });
+    const text = stringify({ site: "t", defaults: 2027, classes, hosts, mesh, scripts });
     fs.writeFileSync(join(engine.folder, "stacks/t.yaml"), text);
   }
 

@@ -25,6 +25,7 @@ export function inventoryOf(
   const mesh = (n: number) => (ipv6 ? `fd66::${n}` : `10.66.0.${n}`);
   const document = {
     site: "home",
+    defaults: 2027,
     classes: Object.fromEntries(
       names.map((name) => [name, { architecture: "amd64", roles: parts[name]!.roles ?? [] }]),
     ),
@@ -49,6 +50,8 @@ export function inventoryOf(
     ...(has("control-plane") && {
       kubernetes: {
         version: "v1.36.2",
+        containerd: "2.2.0",
+        parallelReleases: 2,
         ...(ipv6 && { podNetwork: "fd44::/56", serviceNetwork: "fd96::/112" }),
       },
     }),

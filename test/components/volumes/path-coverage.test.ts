@@ -85,7 +85,7 @@ test("the host path of a chart on a known node is backed up too", () => {
     containers: [{ name: "app", image: "a:1", volumeMounts: [{ name: "d", mountPath: "/d" }] }],
     volumes: [{ name: "d", hostPath: { path: "/srv/wiki" } }],
   };
-  const backups = { to: "one:/srv/backups", allReleases: true };
+  const backups = { to: "one:/srv/backups" };
   const site = siteWith([deployment("wiki", "a:1", {}, pod)], {}, { backups });
   expect(siteVolumes(site)).toMatchObject([{ name: "/srv/wiki", coverage: "paused" }]);
 });

@@ -14,11 +14,12 @@ import { StandInHost } from "../kubernetes/stand-in-host";
 
 const smallest = documentOf(`
 site: hut
+defaults: 2027
 classes: { box: { architecture: arm64, roles: [control-plane, worker] } }
 hosts: { pi: { class: box, address: 192.168.1.21, mesh: 10.66.0.21 } }
 neighbours: { nas: { address: 192.168.1.5 } }
 mesh: { kind: wireguard, network: 10.66.0.0/24 }
-kubernetes: { version: v1.36.8 }
+kubernetes: { version: v1.36.8, containerd: 2.2.0 }
 `);
 const image = "example.org/wiki:1";
 const releases = { wiki: { image, volumes: { "/data": "1Gi" } } };

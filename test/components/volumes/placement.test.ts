@@ -25,14 +25,22 @@ const nas = {
   roles: ["worker"],
 };
 const volumes = { defaultHost: "nuc" };
-const localCharts = { ...volumes, localCharts: true };
+const sharedCharts = { ...volumes, localCharts: false };
 const nfs = { host: "nuc", directory: "/srv/croft", mountPoint: "/srv/croft" };
 const chart = "charts/visits";
 
 function siteWith(sections: object, wiki: object, ...objects: Released[]): Site {
   const inventory = {
-    ...{ site: "home", classes: { box: { architecture: "amd64" } }, hosts: { nuc, nas } },
-    ...{ mesh: { kind: "wireguard", network: "10.66.0.0/24" }, kubernetes: { version: "v1.36.8" } },
+    ...{
+      site: "home",
+      defaults: 2027,
+      classes: { box: { architecture: "amd64" } },
+      hosts: { nuc, nas },
+    },
+    ...{
+      mesh: { kind: "wireguard", network: "10.66.0.0/24" },
+      kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2 },
+    },
     ...{ releases: { wiki }, ...sections },
   };
   const site = siteOf(inventory);
@@ -57,17 +65,23 @@ test.each([
   ["a named host and disk", "nas:/mnt/big", {}, { host: "nas", disk: "/mnt/big" }, undefined],
   ["an empty class", "nuc", { volumes }, {}, ""],
   ["the class that the warning advises", "nuc", { volumes }, {}, "shared"],
-  ["a new site of one node", "nuc", { volumes: localCharts, hosts: { nuc } }, {}, undefined],
-  ["an older site of one node", "shared storage", { volumes, hosts: { nuc } }, {}, undefined],
-  ["an older site with NFS", "shared storage", { volumes, nfs }, {}, undefined],
+  ["one node", "nuc", { volumes, hosts: { nuc } }, {}, undefined],
+  [
+    "one node without `localCharts`",
+    "shared storage",
+    { volumes: sharedCharts, hosts: { nuc } },
+    {},
+    undefined,
+  ],
+  ["NFS without `localCharts`", "shared storage", { volumes: sharedCharts, nfs }, {}, undefined],
 ])("with %s, a chart's claim is on %s", (_, location, sections, release, className) => {
   const site = siteWith(sections, { chart, ...release }, claim(className));
   expect([chartClaims(site)[0]!.location, warningsOf(site)]).toEqual([location, []]);
 });
 
-test("a claim is left to the default StorageClass of a release", () => {
+test("without `localCharts`, a claim is left to the default StorageClass of a release", () => {
   const annotations = { "storageclass.kubernetes.io/is-default-class": "true" };
-  const site = siteWith({ volumes }, { chart }, claim(), {
+  const site = siteWith({ volumes: sharedCharts }, { chart }, claim(), {
     ...object("StorageClass", {}),
     metadata: { name: "own", annotations },
   });
@@ -88,7 +102,7 @@ test("a claim that is bound to somebody else's volume is never deleted", () => {
 test.each([
   ["add `host: nuc` to the release", {}, claim()],
   ['the StorageClass "attic"; set its class to shared', { volumes }, claim("attic")],
-  ['the StorageClass ""; set its class to shared', { volumes, nfs }, claim("")],
+  ['the StorageClass ""; set its class to shared', { volumes: sharedCharts, nfs }, claim("")],
 ])("a claim that nothing serves gets a warning: %s", (text, sections, one) =>
   expect(warningsOf(siteWith(sections, { chart }, one))).toEqual([expect.stringContaining(text)]),
 );
@@ -98,7 +112,12 @@ test("so does a LoadBalancer Service, until the advice is followed", () => {
   const [, line] = /`(serviceAddresses.*?)`/.exec(
     warningsOf(siteWith({}, { chart }, service))[0]!,
   )!;
-  const kubernetes = { version: "v1.36.8", ...(parse(line!) as object) };
+  const kubernetes = {
+    version: "v1.36.8",
+    containerd: "2.2.0",
+    parallelReleases: 2,
+    ...(parse(line!) as object),
+  };
   expect(warningsOf(siteWith({ kubernetes }, { chart }, service))).toEqual([]);
 });
 
@@ -115,23 +134,24 @@ test.each([
     { image, volumes: { "/a": { size: "1Gi", disk: "/mnt/big" } } },
   ],
   ["is on the shared filesystem", { volumes, nfs }, { chart, disk: "/srv/croft/big" }],
-  ["has no effect without", { volumes: { colocate: true } }, { image }],
-  ["is too new for this Croft; upgrade Croft", { kubernetes: { version: "v1.100.0" } }, { image }],
+  ["has no effect without", { volumes: { localCharts: true } }, { image }],
+  [
+    "is too new for this Croft; upgrade Croft",
+    { kubernetes: { version: "v1.100.0", containerd: "2.2.0", parallelReleases: 2 } },
+    { image },
+  ],
 ])("it is a fault: %s", (text, sections, release) =>
   expect(() => siteWith(sections, release)).toThrow(text),
 );
 
-test.each([
-  [true, "nas"],
-  [false, undefined],
-])("with colocate: %s, a container without a host runs on %s", (colocate, host) => {
+test("a container without a host runs beside the release's volume", () => {
   const programs = {
     app: { image },
     db: { image, host: "nas", volumes: { "/a": "1Gi" } },
     own: { image, host: "nuc" },
   };
-  const [release] = siteWith({ volumes: { ...volumes, colocate } }, { programs }).releases;
-  expect(release!.programs!.map((one) => one.host)).toEqual([host, "nas", "nuc"]);
+  const [release] = siteWith({ volumes }, { programs }).releases;
+  expect(release!.programs!.map((one) => one.host)).toEqual(["nas", "nas", "nuc"]);
 });
 
 test.each([

@@ -3,18 +3,18 @@ import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { planListeners } from "../../../components/loadbalancer/plan";
 import { renderBalancer } from "../../../components/loadbalancer/render";
-import { fingerprintOf } from "../../../components/ports/plan";
+import { fingerprintOf } from "../../../components/migrations/digests";
 import { userPasswordFaults } from "../../../components/web/login";
 import { planWeb } from "../../../components/web/plan";
 import { renderExemptIngress, renderIngress } from "../../../components/web/render";
 import { exemptPattern, renderLogin } from "../../../components/web/render-access";
 import { renderOutside } from "../../../components/web/render-outside";
 import { secretsOf } from "../../support/datacentre";
-import { recordingOf, siteOf, withoutDefaults } from "../../support/stacks";
+import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 
 /** The towers, whose load balancer faces the internet, with one release. */
 const documentWith = (web: object, page: object = {}) => ({
-  ...withoutDefaults("towers"),
+  ...stackDocument("towers"),
   backups: undefined,
   web: { domain: "example.org", certificates: "own", ...web },
   releases: { notes: { image: "a:1", page: { name: "notes", port: 80, ...page } } },
@@ -24,12 +24,12 @@ const router = "traefik.ingress.kubernetes.io/router";
 const forwardAuth = { url: "http://sso.sso.svc/auth", headers: ["Remote-User"] };
 
 test.each([
-  [{}, {}, undefined],
+  [{ from: "internet" }, {}, undefined],
   [{ from: "home" }, { from: "internet" }, undefined],
-  [{ from: "home" }, {}, "home@file"],
+  [{}, {}, "home@file"],
   [{ from: "internet" }, { from: "home" }, "home@file"],
   [{ from: "home", users: ["me"] }, { login: {} }, "home@file,login@file"],
-  [{ forwardAuth }, { login: {} }, "anonymous@file,login@file"],
+  [{ forwardAuth, from: "internet" }, { login: {} }, "anonymous@file,login@file"],
 ])("with %j, the route %j has the middlewares %s", (web, page, middlewares) => {
   const { pages, authentication } = planWeb(siteWith(web, page))!;
   expect(renderIngress(pages[0]!, undefined, authentication).metadata.annotations).toEqual(
@@ -126,14 +126,11 @@ test("without web apps outside the cluster, Traefik's file has no empty section"
 
 test("a rented server passes on no private address, unless the client is in the mesh", () => {
   const rules = (web: object) => renderBalancer(planListeners(siteWith(web))).match(/.*set-src.*/g);
-  expect(rules({})).toBeNull();
-  expect(rules({ from: "home" })).toEqual([
+  expect(rules({})).toEqual([
     "    tcp-request connection set-src ipv4(192.0.0.8) if { src 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7 10.69.0.0/24 } !{ dst 10.69.0.20 }",
   ]);
-  // Broken by: looking only at the routes of releases.
-  const pages = { router: "http://192.168.1.1" };
-  expect(rules({ pages })).toEqual(rules({ from: "home" }));
-  expect(rules({ pages, fromInternet: ["router"] })).toBeNull();
+  // A chart may have a private Ingress.
+  expect(rules({ from: "internet" })).toEqual(rules({}));
 });
 
 test("`from` and `login` change no Service of a release", () => {
@@ -152,7 +149,6 @@ test("all web apps share one ConfigMap and one Secret, and only exempt paths nee
       .filter((name) => !names(before).includes(name))
       .sort(),
   ).toEqual([
-    "kubernetes:core/v1:ConfigMap web",
     "kubernetes:core/v1:Secret web.login",
     "kubernetes:networking.k8s.io/v1:Ingress web-notes exempt",
   ]);

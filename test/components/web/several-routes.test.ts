@@ -18,7 +18,8 @@ const siteOf = (pages: Record<string, object>, certificates = "own") =>
   inventoryOf(
     { node: { roles: ["control-plane", "worker"] } },
     {
-      web: { domain: "example.org", certificates },
+      web: { domain: "example.org", certificates, from: "internet", startPage: false },
+      mesh: { kind: "wireguard", network: "10.66.0.0/24", endpoint: "home.example.org" },
       dns: {},
       releases: Object.fromEntries(
         Object.entries(pages).map(([name, page]) => [

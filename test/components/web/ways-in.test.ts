@@ -4,6 +4,7 @@ import { parse } from "yaml";
 import { forwardingAdvice, planExposure } from "../../../components/exposure";
 import { connectorFaults } from "../../../components/network-policies";
 import { planPolicies } from "../../../components/network-policies/plan";
+import { factsOf } from "../../../components/releases/charts/facts";
 import { ingressEdits } from "../../../components/releases/charts/ingress";
 import { postRender } from "../../../components/releases/charts/post-render";
 import { planWeb, webAppUrls, wildcardNames } from "../../../components/web/plan";
@@ -67,9 +68,7 @@ describe("a tunnel", () => {
     web = "tunnel: cf",
     connector = "",
     wiki = "",
-    top = "defaults: 2027",
-  }) => `${top}
-web: { ${owned}, pages: { files: "http://192.168.1.5", router: "http://192.168.1.1" }, ${web} }
+  }) => `web: { ${owned}, pages: { files: "http://192.168.1.5", router: "http://192.168.1.1" }, ${web} }
 releases:
   cf: { image: "cloudflare/cloudflared:1"${connector} }
   wiki: ${app("name: wiki", wiki)}`;
@@ -83,7 +82,6 @@ releases:
     [{}, undefined],
     [{ web: "tunnel: cg" }, /^web.tunnel: cg is not a release/],
     [{ web: "tunnel: cf, from: internet" }, /^web.tunnel: .*write `from: home`/],
-    [{ top: "", web: "tunnel: cf, from: home" }, /^web.tunnel: .*write `networkPolicies: true`/],
     [{ connector: ", network: host, host: nuc" }, /^releases.cf.network: would let the tunnel/],
     [{ connector: ", networkPolicy: { toHome: true }" }, /toHome: would let the tunnel/],
     [{ connector: ", networkPolicy: { toWebApps: true }" }, /toWebApps: would let the tunnel/],
@@ -99,13 +97,21 @@ releases:
   );
 
   test("needs a chart that a network policy can confine", () => {
-    const withChart = (namespace: string): Site => ({
+    const source = { path: "", kubeVersion: "", apiVersions: [] };
+    const withChart = (namespace: string, usesHostNetwork = false): Site => ({
       ...site,
       web: { ...site.web!, tunnel: "books" },
-      releases: [{ ...releaseOf("books"), namespace }],
+      releases: [
+        {
+          ...releaseOf("books"),
+          namespace,
+          rendering: { source, facts: { ...factsOf([], [], []), usesHostNetwork } },
+        },
+      ],
     });
     expect(connectorFaults(withChart("books"))).toEqual([]);
-    expect(connectorFaults(withChart("kube-system"))).toMatchObject([{ path: "web.tunnel" }]);
+    expect(connectorFaults(withChart("kube-system"))).toEqual([]);
+    expect(connectorFaults(withChart("books", true))).toMatchObject([{ path: "web.tunnel" }]);
   });
 
   test("is a way in, which needs no port of the router", () => {

@@ -23,7 +23,7 @@ const wiki = {
   values: {},
   pages: [{ name: "read", service: "wiki-http", port: 8081 }],
 };
-const site = smallSite({ web: { domain: "home.internal" }, releases: [wiki] });
+const site = smallSite({ web: { domain: "home.internal", from: "internet" }, releases: [wiki] });
 const page = {
   id: "wiki",
   at: "releases.wiki.page",
@@ -45,6 +45,7 @@ test("web apps are behind the first balancer, or the first worker on a site with
     guarded: [],
     pages: [page],
     certified,
+    outside: { pages: [], home: expect.arrayContaining(["192.168.0.0/16"]) },
   });
   expect(planWeb(withoutBalancers)).toEqual({
     front: "192.0.2.21",
@@ -52,6 +53,7 @@ test("web apps are behind the first balancer, or the first worker on a site with
     balancers: [],
     pages: [page],
     certified,
+    outside: { pages: [], home: expect.arrayContaining(["192.168.0.0/16"]) },
   });
   expect(planWeb(smallSite())).toBe(undefined);
 });
@@ -190,6 +192,7 @@ test("children, outputs, and secrets", async () => {
   expect(within("croft:web:Web web")).toEqual([
     "croft:web:PageAuthority web",
     "kubernetes:apps/v1:DaemonSet web",
+    "kubernetes:core/v1:ConfigMap web",
     "kubernetes:core/v1:Namespace web",
     "kubernetes:core/v1:Secret web-wiki",
     "kubernetes:core/v1:ServiceAccount web",

@@ -36,6 +36,8 @@ const siteWith = (certificates: "own" | "letsencrypt", dnsProvider?: string) =>
       domain: "example.org",
       certificates,
       dnsProvider,
+      from: "internet",
+      startPage: false,
       pages: { router: "https://192.0.2.1/", files: "http://192.0.2.5:5000" },
       fromInternet: ["files"],
     })!,

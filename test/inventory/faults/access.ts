@@ -38,53 +38,50 @@ export const cases = faultCases("access", [
     faults: [],
   },
   {
-    title: "a web app that a rented server makes public",
+    title: "a web app without `from` behind a rented server",
     edits: [...app(""), ...rented],
     faults: [],
-    warnings: [
-      "site.yaml:62:5 releases.visits.page.from: is missing, so https://v.home.internal/ is open to the internet; write `from: home`, or write `from: internet`",
-    ],
   },
   {
     title: "`from: internet` without a way in",
     edits: app(", from: internet", ", from: internet"),
     faults: [
-      "site.yaml:59:50 web.from: the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; write home, or add `endpoint: home.example.org` to `mesh`",
-      "site.yaml:64:44 releases.visits.page.from: the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; write home, or add `endpoint: home.example.org` to `mesh`",
+      "site.yaml:61:50 web.from: the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; write home, or add `endpoint: home.example.org` to `mesh`",
+      "site.yaml:66:44 releases.visits.page.from: the internet has no way in, since no load balancer faces it, the router has no public name, and there is no `web.tunnel`; write home, or add `endpoint: home.example.org` to `mesh`",
     ],
   },
   {
     title: "a login without users",
     edits: app("", ", login: {}"),
     faults: [
-      "site.yaml:64:44 releases.visits.page.login: nobody could log in; add `users: [me]` to `web`, or remove this",
+      "site.yaml:66:44 releases.visits.page.login: nobody could log in; add `users: [me]` to `web`, or remove this",
     ],
   },
   {
     title: "a login as a switch",
     edits: app(", users: [me]", ", login: true"),
     faults: [
-      "site.yaml:64:44 releases.visits.page.login: must be a mapping; write a line like `login: {}`",
+      "site.yaml:66:44 releases.visits.page.login: must be a mapping; write a line like `login: {}`",
     ],
   },
   {
     title: "two kinds of login",
     edits: app(", users: [me], forwardAuth: { url: http://sso.sso.svc/auth }"),
-    faults: ["site.yaml:59:63 web.forwardAuth: `users` already checks the logins; remove this"],
+    faults: ["site.yaml:61:63 web.forwardAuth: `users` already checks the logins; remove this"],
   },
   {
     title: "exempt paths that are no part of the route",
     edits: app(", users: [me]", ", path: /a, login: { except: [/a, /ab, /a/b] }"),
     faults: [
-      "site.yaml:64:72 releases.visits.page.login.except[0]: /a is the whole web app; write one like /a/api",
-      "site.yaml:64:76 releases.visits.page.login.except[1]: /ab is not below the route's path /a; write one like /a/api",
+      "site.yaml:66:72 releases.visits.page.login.except[0]: /a is the whole web app; write one like /a/api",
+      "site.yaml:66:76 releases.visits.page.login.except[1]: /ab is not below the route's path /a; write one like /a/api",
     ],
   },
   {
     title: "a login for a name that is not in `pages`",
     edits: app(", users: [me], pages: { files: http://10.0.0.5 }, logins: { file: {} }"),
     faults: [
-      "site.yaml:59:108 web.logins.file: file is not in web.pages, and a release has its `login` in its `page`; rename it to files",
+      "site.yaml:61:108 web.logins.file: file is not in web.pages, and a release has its `login` in its `page`; rename it to files",
     ],
   },
   {

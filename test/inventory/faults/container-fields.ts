@@ -24,7 +24,7 @@ export const cases = faultCases("container fields", [
       "two: { image: a:1, volumes: { /b: { size: 1Gi, name: films } } }",
     ),
     faults: [
-      "site.yaml:63:50 releases.two.volumes./b.name: films is already claimed by releases.app, and releases can share only a `path`; write another",
+      "site.yaml:65:50 releases.two.volumes./b.name: films is already claimed by releases.app, and releases can share only a `path`; write another",
     ],
   },
   {
@@ -38,13 +38,13 @@ export const cases = faultCases("container fields", [
   {
     title: "a web app without a port",
     text: withReleases("app: { image: a:1, page: { name: app } }"),
-    faults: ["site.yaml:62:22 releases.app.page.port: is missing; write a line like `port: 80`"],
+    faults: ["site.yaml:64:22 releases.app.page.port: is missing; write a line like `port: 80`"],
   },
   {
     title: "a name that two containers of a release have",
     text: withReleases("app: { programs: { db: { image: a:1 }, db: { image: a:1 } } }"),
     faults: [
-      "site.yaml:62:42 releases.app.programs.db: is already defined on line 62; keep one of the two",
+      "site.yaml:64:42 releases.app.programs.db: is already defined on line 64; keep one of the two",
     ],
   },
   {
@@ -54,7 +54,7 @@ export const cases = faultCases("container fields", [
       "db: { image: a:1, namespace: app }",
     ),
     faults: [
-      "site.yaml:63:3 releases.db: releases.app.programs.db has the same name in the namespace app; rename one of the two",
+      "site.yaml:65:3 releases.db: releases.app.programs.db has the same name in the namespace app; rename one of the two",
     ],
   },
   {
@@ -63,9 +63,9 @@ export const cases = faultCases("container fields", [
       "app: { programs: { My_db: { image: a:1 }, 2fa: { image: a:1 }, a--pods: { image: a:1 } } }",
     ),
     faults: [
-      'site.yaml:62:22 releases.app.programs.My_db: "My_db" may have only a-z, digits and inner hyphens; write my-db wherever this name appears',
-      "site.yaml:62:45 releases.app.programs.2fa: a container's name cannot begin with a digit; begin it with a letter",
-      'site.yaml:62:66 releases.app.programs.a--pods: names with "--" are reserved for objects that Croft adds; choose another name',
+      'site.yaml:64:22 releases.app.programs.My_db: "My_db" may have only a-z, digits and inner hyphens; write my-db wherever this name appears',
+      "site.yaml:64:45 releases.app.programs.2fa: a container's name cannot begin with a digit; begin it with a letter",
+      'site.yaml:64:66 releases.app.programs.a--pods: names with "--" are reserved for objects that Croft adds; choose another name',
     ],
   },
   {
@@ -75,8 +75,8 @@ export const cases = faultCases("container fields", [
       "two: { image: a:1, page: { name: b, service: web, port: 80 } }",
     ),
     faults: [
-      "site.yaml:62:44 releases.app.page.service: is missing; write a line like `service: db`, with the container that serves the web app",
-      "site.yaml:63:39 releases.two.page.service: web is not a container of this release; write two",
+      "site.yaml:64:44 releases.app.page.service: is missing; write a line like `service: db`, with the container that serves the web app",
+      "site.yaml:65:39 releases.two.page.service: web is not a container of this release; write two",
     ],
   },
   {
@@ -87,9 +87,9 @@ export const cases = faultCases("container fields", [
       "three: { programs: { db: { image: a:1 } }, user: 1 }",
     ),
     faults: [
-      "site.yaml:62:22 releases.app.values: is for releases with a `chart`; remove this",
-      "site.yaml:63:29 releases.two.memory: is for releases from images, and a `chart` takes only `values`; remove this",
-      "site.yaml:64:46 releases.three.user: belongs to one of the `programs`; remove it here, and write it there",
+      "site.yaml:64:22 releases.app.values: is for releases with a `chart`; remove this",
+      "site.yaml:65:29 releases.two.memory: is for releases from images, and a `chart` takes only `values`; remove this",
+      "site.yaml:66:46 releases.three.user: belongs to one of the `programs`; remove it here, and write it there",
     ],
   },
   {
@@ -100,9 +100,9 @@ export const cases = faultCases("container fields", [
       "three: { programs: {} }",
     ),
     faults: [
-      "site.yaml:62:3 releases.app.image: is missing; write a line like `image: docker.io/library/mariadb:11.8`",
-      "site.yaml:63:22 releases.two.programs.db.image: is missing; write a line like `image: docker.io/library/mariadb:11.8`",
-      "site.yaml:64:12 releases.three.programs: is empty; write a line like `programs: { db: { image: mariadb:11.8 } }`",
+      "site.yaml:64:3 releases.app.image: is missing; write a line like `image: docker.io/library/mariadb:11.8`",
+      "site.yaml:65:22 releases.two.programs.db.image: is missing; write a line like `image: docker.io/library/mariadb:11.8`",
+      "site.yaml:66:12 releases.three.programs: is empty; write a line like `programs: { db: { image: mariadb:11.8 } }`",
     ],
   },
   {
@@ -112,13 +112,13 @@ export const cases = faultCases("container fields", [
       'two: { image: a:1, devices: ["/dev/a:/dev/a"], command: serve --port 80 }',
     ),
     faults: [
-      "site.yaml:62:10 releases.app.image: has no tag; write one like redis:latest",
-      "site.yaml:62:32 releases.app.ports[0]: publishes a port, which a release does with `page: { name: wiki, port: 80 }` for a web app, or else `expose: { port: 8080, servicePort: 80 }`, while `ports` has only the container's own; write 80",
-      "site.yaml:62:44 releases.app.memory: 4g is not a size; write 4Gi",
-      'site.yaml:62:56 releases.app.user: is not a numeric UID or UID:GID; write one like 1000 or "1000:100"',
-      "site.yaml:63:3 releases.two.host: is missing, and /dev is not the same on every worker; write a line like `host: attic`",
-      "site.yaml:63:32 releases.two.devices[0]: /dev/a:/dev/a is not the path of one device; write one like /dev/ttyUSB0",
-      'site.yaml:63:50 releases.two.command: must be a list; write [serve, --port, "80"]',
+      "site.yaml:64:10 releases.app.image: has no tag; write one like redis:latest",
+      "site.yaml:64:32 releases.app.ports[0]: publishes a port, which a release does with `page: { name: wiki, port: 80 }` for a web app, or else `expose: { port: 8080, servicePort: 80 }`, while `ports` has only the container's own; write 80",
+      "site.yaml:64:44 releases.app.memory: 4g is not a size; write 4Gi",
+      'site.yaml:64:56 releases.app.user: is not a numeric UID or UID:GID; write one like 1000 or "1000:100"',
+      "site.yaml:65:3 releases.two.host: is missing, and /dev is not the same on every worker; write a line like `host: attic`",
+      "site.yaml:65:32 releases.two.devices[0]: /dev/a:/dev/a is not the path of one device; write one like /dev/ttyUSB0",
+      'site.yaml:65:50 releases.two.command: must be a list; write [serve, --port, "80"]',
     ],
   },
   {
@@ -128,12 +128,12 @@ export const cases = faultCases("container fields", [
       "two: { image: a:1, volumes: { /a: { pth: /srv/home/a }, /b: { path: /srv/home/b, size: 1Gi } } }",
     ),
     faults: [
-      "site.yaml:62:33 releases.app.volumes./a: /srv/home/a is a folder, not a size, and the key is the path in the container; replace the entry with `/srv/home/a: { path: /a }` if /a is the folder of the host, or with `/a: { path: /srv/home/a }` if /srv/home/a is the folder of the host",
-      "site.yaml:62:50 releases.app.volumes./b: is not a volume; write one like 10Gi or { path: /srv/home/films, readOnly: true }",
-      "site.yaml:62:58 releases.app.volumes./c: is missing `size` or `path`; add it like `size: 10Gi`",
-      "site.yaml:62:66 releases.app.volumes.data: is not a plain absolute path; rename it to the mount path in the container, like /data",
-      "site.yaml:63:39 releases.two.volumes./a.pth: is unknown; did you mean path?",
-      "site.yaml:63:84 releases.two.volumes./b.size: is for a volume that Croft creates, not for a `path`; remove this",
+      "site.yaml:64:33 releases.app.volumes./a: /srv/home/a is a folder, not a size, and the key is the path in the container; replace the entry with `/srv/home/a: { path: /a }` if /a is the folder of the host, or with `/a: { path: /srv/home/a }` if /srv/home/a is the folder of the host",
+      "site.yaml:64:50 releases.app.volumes./b: is not a volume; write one like 10Gi or { path: /srv/home/films, readOnly: true }",
+      "site.yaml:64:58 releases.app.volumes./c: is missing `size` or `path`; add it like `size: 10Gi`",
+      "site.yaml:64:66 releases.app.volumes.data: is not a plain absolute path; rename it to the mount path in the container, like /data",
+      "site.yaml:65:39 releases.two.volumes./a.pth: is unknown; did you mean path?",
+      "site.yaml:65:84 releases.two.volumes./b.size: is for a volume that Croft creates, not for a `path`; remove this",
     ],
   },
   {
@@ -143,15 +143,15 @@ export const cases = faultCases("container fields", [
       "two: { image: a:1, volumes: { /a: { name: a, size: 1Gi }, /b: { name: a, size: 2Gi } } }",
     ),
     faults: [
-      "site.yaml:62:44 releases.app.volumes./a-b: would be the volume app-a-b, as releases.app.volumes./a/b is; write { size: 1Gi, name: app-a-b-2 }",
-      "site.yaml:63:76 releases.two.volumes./b.size: a has another size in releases.two; write 1Gi",
+      "site.yaml:64:44 releases.app.volumes./a-b: would be the volume app-a-b, as releases.app.volumes./a/b is; write { size: 1Gi, name: app-a-b-2 }",
+      "site.yaml:65:76 releases.two.volumes./b.size: a has another size in releases.two; write 1Gi",
     ],
   },
   {
     title: "a file in the place of a volume",
     text: withReleases("app: { image: a:1, volumes: { /a: 1Gi }, files: { /a: text } }"),
     faults: [
-      "site.yaml:62:53 releases.app.files./a: must be a folder, since the container has other `files` or `volumes` in it; remove this",
+      "site.yaml:64:53 releases.app.files./a: must be a folder, since the container has other `files` or `volumes` in it; remove this",
     ],
   },
   {
@@ -162,9 +162,9 @@ export const cases = faultCases("container fields", [
       "three: { image: a:1, host: gw }",
     ),
     faults: [
-      "site.yaml:62:3 releases.app.host: is missing, and /dev is not the same on every worker; write a line like `host: attic`",
-      "site.yaml:63:3 releases.two.host: is missing, and /mnt/a is not the same on every worker; write a line like `host: attic`",
-      "site.yaml:64:24 releases.three.host: gw is not a host with the role worker; write one of attic, den, nas",
+      "site.yaml:64:3 releases.app.host: is missing, and /dev is not the same on every worker; write a line like `host: attic`",
+      "site.yaml:65:3 releases.two.host: is missing, and /mnt/a is not the same on every worker; write a line like `host: attic`",
+      "site.yaml:66:24 releases.three.host: gw is not a host with the role worker; write one of attic, den, nas",
     ],
   },
   {
@@ -173,8 +173,8 @@ export const cases = faultCases("container fields", [
       "app: { programs: { vpn: { image: a:1 }, a: { image: a:1, network: vnp }, b: { image: a:1, network: vpn, replicas: 2 } } }",
     ),
     faults: [
-      "site.yaml:62:60 releases.app.programs.a.network: vnp is not a container of this release with a network of its own; did you mean vpn?",
-      "site.yaml:62:107 releases.app.programs.b.replicas: is decided by vpn, whose pod this container shares; remove this",
+      "site.yaml:64:60 releases.app.programs.a.network: vnp is not a container of this release with a network of its own; did you mean vpn?",
+      "site.yaml:64:107 releases.app.programs.b.replicas: is decided by vpn, whose pod this container shares; remove this",
     ],
   },
   {
@@ -183,9 +183,9 @@ export const cases = faultCases("container fields", [
       "app: { image: a:1, environment: { UMASK: 022, A=1: b, B: { secret: b } } }",
     ),
     faults: [
-      "site.yaml:62:37 releases.app.environment.UMASK: 022 is read as 22; put it in quotes",
-      "site.yaml:62:49 releases.app.environment.A=1: is not a valid variable name; rename it with letters, digits and _, like TIME_ZONE",
-      'site.yaml:62:57 releases.app.environment.B: must be a string; write one like "text" or $(secret:NAME)',
+      "site.yaml:64:37 releases.app.environment.UMASK: 022 is read as 22; put it in quotes",
+      "site.yaml:64:49 releases.app.environment.A=1: is not a valid variable name; rename it with letters, digits and _, like TIME_ZONE",
+      'site.yaml:64:57 releases.app.environment.B: must be a string; write one like "text" or $(secret:NAME)',
     ],
   },
   {
@@ -195,24 +195,24 @@ export const cases = faultCases("container fields", [
       'two: { chart: charts/two, values: { a: "${secret:app.word}" } }',
     ),
     faults: [
-      "site.yaml:62:63 releases.app.environment.A: wrod is not among the `secrets` of app; write $(secret:word)",
-      "site.yaml:62:82 releases.app.environment.B: other is not among the `secrets` of app; add `other: generated` to releases.app.secrets",
-      "site.yaml:63:39 releases.two.values.a: ${secret:app.word} is not a secret reference; write $(secret:app.word)",
+      "site.yaml:64:63 releases.app.environment.A: wrod is not among the `secrets` of app; write $(secret:word)",
+      "site.yaml:64:82 releases.app.environment.B: other is not among the `secrets` of app; add `other: generated` to releases.app.secrets",
+      "site.yaml:65:39 releases.two.values.a: ${secret:app.word} is not a secret reference; write $(secret:app.word)",
     ],
   },
   {
     title: "a secret in a command",
     text: withReleases("app: { image: a:1, secrets: { word: given }, command: [$(secret:word)] }"),
     faults: [
-      "site.yaml:62:58 releases.app.command[0]: would expose a secret in the host's process list; remove it here, and pass it in `environment` or `files`",
+      "site.yaml:64:58 releases.app.command[0]: would expose a secret in the host's process list; remove it here, and pass it in `environment` or `files`",
     ],
   },
   {
     title: "a secret value in the inventory",
     text: withReleases("app: { image: a:1, secrets: { word: hunter2, a.b: given } }"),
     faults: [
-      "site.yaml:62:33 releases.app.secrets.word: must name the secret's source, since an inventory holds no secret values; write one of generated, given",
-      'site.yaml:62:48 releases.app.secrets."a.b": is not a valid secret name; rename it with letters, digits, _ and -, like smtp-password',
+      "site.yaml:64:33 releases.app.secrets.word: must name the secret's source, since an inventory holds no secret values; write one of generated, given",
+      'site.yaml:64:48 releases.app.secrets."a.b": is not a valid secret name; rename it with letters, digits, _ and -, like smtp-password',
     ],
   },
   {
@@ -222,15 +222,15 @@ export const cases = faultCases("container fields", [
       "two: { image: a:1, stopTimeout: 61m }",
     ),
     faults: [
-      "site.yaml:62:22 releases.app.stopTimeout: is not a duration of at most 60 minutes; write one like 90s or 5m",
-      "site.yaml:63:22 releases.two.stopTimeout: is not a duration of at most 60 minutes; write one like 90s or 5m",
+      "site.yaml:64:22 releases.app.stopTimeout: is not a duration of at most 60 minutes; write one like 90s or 5m",
+      "site.yaml:65:22 releases.two.stopTimeout: is not a duration of at most 60 minutes; write one like 90s or 5m",
     ],
   },
   {
     title: "a misspelled allowance",
     text: withReleases("app: { image: a:1, allow: [forced-stops] }"),
     faults: [
-      'site.yaml:62:30 releases.app.allow[0]: "forced-stops" is unknown; did you mean forced-stop?',
+      'site.yaml:64:30 releases.app.allow[0]: "forced-stops" is unknown; did you mean forced-stop?',
     ],
   },
 ]);

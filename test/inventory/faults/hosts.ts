@@ -101,10 +101,10 @@ export const cases = faultCases("hosts and classes", [
   },
   {
     title: "an only host that is empty",
-    text: "site: hut\nhosts:\n  pi:\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
+    text: "site: hut\ndefaults: 2027\nhosts:\n  pi:\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
-      "site.yaml:3:3 hosts.pi: is empty; write its fields between { and } (class, address, ssh, mesh, hostKey, jump, behind, state, disks, power, architecture, roles, port, user, facing, packages, labels, taints)",
+      "site.yaml:4:3 hosts.pi: is empty; write its fields between { and } (class, address, ssh, mesh, hostKey, jump, behind, state, disks, power, architecture, roles, port, user, facing, packages, labels, taints)",
     ],
   },
   {
@@ -122,6 +122,7 @@ export const cases = faultCases("hosts and classes", [
   {
     title: "no classes at all",
     text: `site: home
+defaults: 2027
 hosts:
   gw:
     class: gate
@@ -136,10 +137,10 @@ mesh: { kind: wireguard, network: 10.66.0.0/24 }
   },
   {
     title: "no host, and releases that would need one",
-    text: "site: home\nhosts: {}\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\nkubernetes: { version: v1.36.2 }\nreleases: { visits: { chart: charts/visits } }\n",
+    text: "site: home\ndefaults: 2027\nhosts: {}\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\nkubernetes: { version: v1.36.2, containerd: 2.2.0, parallelReleases: 2 }\nreleases: { visits: { chart: charts/visits } }\n",
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
-      "site.yaml:2:1 hosts: there are no hosts; add at least one",
+      "site.yaml:3:1 hosts: there are no hosts; add at least one",
     ],
   },
   {

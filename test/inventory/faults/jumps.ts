@@ -63,7 +63,7 @@ export const cases = faultCases("jump hosts", [
     title: "an unknown jump host for all: none of them is a way to another",
     text: least.replace("mesh: 10.1.0.1", "jump: 192.168.0.119, mesh: 10.1.0.1"),
     faults: [
-      "site.yaml:4:40 hosts.one.jump: there is no host 192.168.0.119; a jump host must be a managed host: add it under `hosts`, and write its name here",
+      "site.yaml:5:40 hosts.one.jump: there is no host 192.168.0.119; a jump host must be a managed host: add it under `hosts`, and write its name here",
     ],
   },
 ]);

@@ -27,7 +27,7 @@ export const cases = faultCases("keys and types", [
     title: "a field deep down",
     edits: [["replicas: 3", "replicas: 3\n  crush: host"]],
     faults: [
-      "site.yaml:53:3 storage.crush: is unknown here; remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
+      "site.yaml:55:3 storage.crush: is unknown here; remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
     ],
   },
   {
@@ -37,7 +37,7 @@ export const cases = faultCases("keys and types", [
   },
   {
     title: "no hosts section",
-    text: "site: home\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
+    text: "site: home\ndefaults: 2027\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
       "site.yaml:1:1 hosts: is missing; write a line like `hosts: { node1: { class: node, address: 192.168.1.11, mesh: 10.66.0.11 } }`, then fetch its key with `npx croft trust --stack STACK`",
@@ -45,18 +45,18 @@ export const cases = faultCases("keys and types", [
   },
   {
     title: "hosts left empty",
-    text: "site: home\nhosts:\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
+    text: "site: home\ndefaults: 2027\nhosts:\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
-      "site.yaml:2:1 hosts: is empty; write a line like `hosts: { node1: { class: node, address: 192.168.1.11, mesh: 10.66.0.11 } }`, then fetch its key with `npx croft trust --stack STACK`",
+      "site.yaml:3:1 hosts: is empty; write a line like `hosts: { node1: { class: node, address: 192.168.1.11, mesh: 10.66.0.11 } }`, then fetch its key with `npx croft trust --stack STACK`",
     ],
   },
   {
     title: "no host in it",
-    text: "site: home\nhosts: {}\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
+    text: "site: home\ndefaults: 2027\nhosts: {}\nmesh: { kind: wireguard, network: 10.66.0.0/24 }\n",
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
-      "site.yaml:2:1 hosts: there are no hosts; add at least one",
+      "site.yaml:3:1 hosts: there are no hosts; add at least one",
     ],
   },
   {
@@ -107,20 +107,20 @@ export const cases = faultCases("keys and types", [
   {
     title: "a number in quotes",
     edits: [["replicas: 3", 'replicas: "3"']],
-    faults: ["site.yaml:52:3 storage.replicas: must be an integer; remove the quotes"],
+    faults: ["site.yaml:54:3 storage.replicas: must be an integer; remove the quotes"],
   },
   {
     title: "a fraction",
     edits: [["replicas: 3", "replicas: 2.5"]],
     faults: [
-      "site.yaml:52:3 storage.replicas: must be an integer; write a line like `replicas: 3`",
+      "site.yaml:54:3 storage.replicas: must be an integer; write a line like `replicas: 3`",
     ],
   },
   {
     title: "a mapping for text",
     edits: [["namespace: visits", "namespace: { name: visits }"]],
     faults: [
-      "site.yaml:61:5 releases.visits.namespace: must be a string; write a line like `namespace: default`",
+      "site.yaml:63:5 releases.visits.namespace: must be a string; write a line like `namespace: wiki`",
     ],
   },
   {
@@ -144,7 +144,7 @@ export const cases = faultCases("keys and types", [
     title: "a section that is refused as a whole hides no more",
     edits: [
       [
-        "kubernetes:\n  version: v1.36.2\n  podNetwork: 10.244.0.0/16\n  serviceNetwork: 10.96.0.0/16\n",
+        "kubernetes:\n  version: v1.36.2\n  podNetwork: 10.244.0.0/16\n  serviceNetwork: 10.96.0.0/16\n  containerd: 2.2.0\n  parallelReleases: 2\n",
         "kubernetes: v1.36.2\n",
       ],
     ],
@@ -166,7 +166,7 @@ export const cases = faultCases("keys and types", [
       "site.yaml:26:5 hosts.den.address: 192.168.1.11 port 22 is already used by hosts.nas; write this host's own address",
       "site.yaml:43:3 mesh.mtu: is unknown here; remove it (known here: dynamicDns, endpoint, endpointHost, kind, linkMtu, network, port, prefer, tincPort)",
       "site.yaml:47:3 kubernetes.version: v1.36 is invalid; write all three numbers, as in v1.36.8",
-      "site.yaml:66:7 releases.visits.values.greeting: is not a finite number; write one, or use quotes",
+      "site.yaml:68:7 releases.visits.values.greeting: is not a finite number; write one, or use quotes",
     ],
   },
   {
@@ -198,13 +198,13 @@ export const cases = faultCases("keys and types", [
   {
     title: "a number that overflows",
     edits: [["replicas: 3", "replicas: 99999999999999999999"]],
-    faults: ["site.yaml:52:3 storage.replicas: must be from 1 to 7"],
+    faults: ["site.yaml:54:3 storage.replicas: must be from 1 to 7"],
   },
   {
     title: "a number where quotes alone would not help",
     edits: [["version: 20.2.4", "version: 20.2"]],
     faults: [
-      "site.yaml:51:3 storage.version: must be a string; write a line like `version: 20.2.4`",
+      "site.yaml:53:3 storage.version: must be a string; write a line like `version: 20.2.4`",
     ],
   },
   {
@@ -215,7 +215,7 @@ export const cases = faultCases("keys and types", [
   {
     title: "a number with a needless fraction",
     edits: [["replicas: 3", "replicas: 3.0"]],
-    faults: ["site.yaml:52:3 storage.replicas: 3.0 is read as 3; write 3"],
+    faults: ["site.yaml:54:3 storage.replicas: 3.0 is read as 3; write 3"],
   },
   {
     title: "a URL for a section",

@@ -13,26 +13,26 @@ export const cases = faultCases("monitoring", [
     title: "no monitoring host",
     edits: [section("{}")],
     faults: [
-      "site.yaml:59:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it monitors: write `roles: [load-balancer, monitoring]` in classes.gate",
+      "site.yaml:61:1 monitoring: no host has the role monitoring; give it to one, preferably outside the cluster that it monitors: write `roles: [load-balancer, monitoring]` in classes.gate",
     ],
   },
   {
     title: "a time that cannot be read, and a webhook without a scheme",
     edits: [role, section("{ keep: 3 months, alerts: { webhook: ntfy.sh/home } }")],
     faults: [
-      'site.yaml:59:15 monitoring.keep: "3 months" is not a duration; write days, weeks or years, like 90d, 12w or 1y',
-      "site.yaml:59:41 monitoring.alerts.webhook: ntfy.sh/home is not an HTTP or HTTPS URL; write one like https://ntfy.example.org/home?template=alertmanager",
+      'site.yaml:61:15 monitoring.keep: "3 months" is not a duration; write days, weeks or years, like 90d, 12w or 1y',
+      "site.yaml:61:41 monitoring.alerts.webhook: ntfy.sh/home is not an HTTP or HTTPS URL; write one like https://ntfy.example.org/home?template=alertmanager",
     ],
   },
   {
     title: "a time without a unit",
     edits: [role, section("{ keep: 90 }")],
-    faults: ["site.yaml:59:15 monitoring.keep: must be a string; write a line like `keep: 90d`"],
+    faults: ["site.yaml:61:15 monitoring.keep: must be a string; write a line like `keep: 90d`"],
   },
   {
     title: "a time that Prometheus cannot count",
     edits: [role, section("{ keep: 300y }")],
-    faults: ["site.yaml:59:15 monitoring.keep: 300y is too long; write up to 100y"],
+    faults: ["site.yaml:61:15 monitoring.keep: 300y is too long; write up to 100y"],
   },
   {
     title: "SSH at Grafana's port",
@@ -46,7 +46,7 @@ export const cases = faultCases("monitoring", [
   {
     title: "Grafana with an invalid value",
     edits: [role, section("{ grafana: latest }")],
-    faults: ["site.yaml:59:15 monitoring.grafana: must be true or false"],
+    faults: ["site.yaml:61:15 monitoring.grafana: must be true or false"],
   },
   {
     title: "smart plugs of each kind",
@@ -86,7 +86,7 @@ export const cases = faultCases("monitoring", [
     title: "a webhook with a password, which no message repeats",
     edits: [role, section("{ alerts: { webhook: https://me:secret@ntfy.sh/home } }")],
     faults: [
-      "site.yaml:59:25 monitoring.alerts.webhook: has a user or password, but an inventory holds no secrets; write secret",
+      "site.yaml:61:25 monitoring.alerts.webhook: has a user or password, but an inventory holds no secrets; write secret",
     ],
   },
   {
@@ -114,8 +114,8 @@ export const cases = faultCases("monitoring", [
       ),
     ],
     faults: [
-      'site.yaml:59:38 monitoring.alerts.mail.to[0]: "Me <me@example.org>" is not a mail address; write one like me@example.org',
-      "site.yaml:59:75 monitoring.alerts.mail.server: smtp.example.org is not a host and a port; write one like smtp.example.org:587",
+      'site.yaml:61:38 monitoring.alerts.mail.to[0]: "Me <me@example.org>" is not a mail address; write one like me@example.org',
+      "site.yaml:61:75 monitoring.alerts.mail.server: smtp.example.org is not a host and a port; write one like smtp.example.org:587",
     ],
   },
   {
@@ -127,7 +127,7 @@ export const cases = faultCases("monitoring", [
       ),
     ],
     faults: [
-      "site.yaml:59:94 monitoring.alerts.mail.tls: would send the password unencrypted; remove this",
+      "site.yaml:61:94 monitoring.alerts.mail.tls: would send the password unencrypted; remove this",
     ],
   },
   {
@@ -139,22 +139,22 @@ export const cases = faultCases("monitoring", [
       ),
     ],
     faults: [
-      "site.yaml:59:24 monitoring.rules.too-hot: is not the name of an alert; rename it with letters, digits and _, like QueueLong",
-      'site.yaml:59:87 monitoring.rules.Up.for: "5 min" is not a duration; write one like 30s, 10m, 2h or 1d',
+      "site.yaml:61:24 monitoring.rules.too-hot: is not the name of an alert; rename it with letters, digits and _, like QueueLong",
+      'site.yaml:61:87 monitoring.rules.Up.for: "5 min" is not a duration; write one like 30s, 10m, 2h or 1d',
     ],
   },
   {
     title: "logs with a size in another notation",
     edits: [role, section("{ logs: { size: 5GB } }")],
     faults: [
-      "site.yaml:59:23 monitoring.logs.size: 5GB is not a size; write one like 500Mi or 5Gi",
+      "site.yaml:61:23 monitoring.logs.size: 5GB is not a size; write one like 500Mi or 5Gi",
     ],
   },
   {
     title: "metrics without monitoring",
     edits: [["\nreleases:\n", "\nreleases:\n  app: { image: app:1, metrics: { port: 9100 } }\n"]],
     faults: [
-      "site.yaml:60:24 releases.app.metrics: there is no `monitoring` section, which this needs; add `monitoring: {}` and write `roles: [load-balancer, monitoring]` in classes.gate, or remove this",
+      "site.yaml:62:24 releases.app.metrics: there is no `monitoring` section, which this needs; add `monitoring: {}` and write `roles: [load-balancer, monitoring]` in classes.gate, or remove this",
     ],
   },
 ]);

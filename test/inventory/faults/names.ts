@@ -26,7 +26,7 @@ export const cases = faultCases("names", [
     title: "a release ending in a hyphen",
     edits: [["  wiki:", "  wiki-:"]],
     faults: [
-      'site.yaml:66:3 releases.wiki-: "wiki-" may have only a-z, digits and inner hyphens; write wiki wherever this name appears',
+      'site.yaml:68:3 releases.wiki-: "wiki-" may have only a-z, digits and inner hyphens; write wiki wherever this name appears',
     ],
   },
   {
@@ -86,7 +86,7 @@ export const cases = faultCases("names", [
     title: "a release with more letters than Helm takes",
     edits: [["  wiki:\n", `  ${"w".repeat(54)}:\n`]],
     faults: [
-      "site.yaml:66:3 releases.wwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwww: has 54 characters, but Helm allows only 53; shorten it",
+      "site.yaml:68:3 releases.wwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwwww: has 54 characters, but Helm allows only 53; shorten it",
     ],
   },
   {

@@ -14,9 +14,9 @@ export const cases = faultCases("nfs", [
     title: "a host that does not exist, and system folders",
     text: share("host: oen, directory: /etc/cron.d, mountPoint: /home"),
     faults: [
-      "site.yaml:6:8 nfs.host: there is no host oen; did you mean one?",
-      "site.yaml:6:19 nfs.directory: /etc/cron.d is in a system folder; write a path like /srv/home",
-      "site.yaml:6:43 nfs.mountPoint: a mount would hide everything in /home; write a path like /srv/home",
+      "site.yaml:7:8 nfs.host: there is no host oen; did you mean one?",
+      "site.yaml:7:19 nfs.directory: /etc/cron.d is in a system folder; write a path like /srv/home",
+      "site.yaml:7:43 nfs.mountPoint: a mount would hide everything in /home; write a path like /srv/home",
     ],
   },
   {
@@ -27,7 +27,7 @@ export const cases = faultCases("nfs", [
   {
     title: "a misspelt NAS",
     text: share("host: nsa, directory: /volume1/home, mountPoint: /srv/home") + nas,
-    faults: ["site.yaml:6:8 nfs.host: there is no host or neighbour nsa; did you mean nas?"],
+    faults: ["site.yaml:7:8 nfs.host: there is no host or neighbour nsa; did you mean nas?"],
   },
   {
     title: "the mount point of the CephFS",
@@ -38,7 +38,7 @@ export const cases = faultCases("nfs", [
       ],
     ],
     faults: [
-      "site.yaml:59:41 nfs.mountPoint: /srv/home is where the CephFS is mounted; write another path",
+      "site.yaml:61:41 nfs.mountPoint: /srv/home is where the CephFS is mounted; write another path",
     ],
   },
 ]);

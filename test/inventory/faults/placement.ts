@@ -31,6 +31,8 @@ const kubernetes = `kubernetes:
   version: v1.36.2
   podNetwork: 10.244.0.0/16
   serviceNetwork: 10.96.0.0/16
+  containerd: 2.2.0
+  parallelReleases: 2
 `;
 
 const peers = `peers:
@@ -71,14 +73,14 @@ export const cases = faultCases("keys in another place", [
       ["    mountPoint: /srv/home\n", "    mountPoint: /srv/home\n    replicas: 3\n"],
     ],
     faults: [
-      "site.yaml:55:5 storage.filesystem.replicas: belongs outside storage.filesystem; align it with filesystem",
+      "site.yaml:57:5 storage.filesystem.replicas: belongs outside storage.filesystem; align it with filesystem",
     ],
   },
   {
     title: "what only looks like another section's",
     edits: [["  replicas: 3\n", "  replicas: 3\n  peers: [laptop]\n"]],
     faults: [
-      "site.yaml:53:3 storage.peers: is unknown here; remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
+      "site.yaml:55:3 storage.peers: is unknown here; remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
     ],
   },
   {
@@ -102,7 +104,7 @@ export const cases = faultCases("keys in another place", [
     faults: [
       "site.yaml:38:1 laptop: belongs inside peers; indent all that belongs there",
       "site.yaml:42:1 kind: belongs inside mesh; indent all that belongs there",
-      "site.yaml:65:5 releases.visits.greeting: belongs inside releases.visits.values; indent all that belongs there",
+      "site.yaml:67:5 releases.visits.greeting: belongs inside releases.visits.values; indent all that belongs there",
     ],
   },
   {
@@ -139,8 +141,8 @@ export const cases = faultCases("keys in another place", [
     title: "no space after colons in braces",
     edits: [["{ port: 80, nodePort: 30080 }", "{ port:80, nodePort:30080 }"]],
     faults: [
-      "site.yaml:63:15 releases.visits.expose.port:80: has no space after the colon; write `port: 80`",
-      "site.yaml:63:24 releases.visits.expose.nodePort:30080: has no space after the colon; write `nodePort: 30080`",
+      "site.yaml:65:15 releases.visits.expose.port:80: has no space after the colon; write `port: 80`",
+      "site.yaml:65:24 releases.visits.expose.nodePort:30080: has no space after the colon; write `nodePort: 30080`",
     ],
   },
   {

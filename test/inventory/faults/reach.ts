@@ -24,59 +24,59 @@ export const cases = faultCases("ports and addresses of releases", [
     title: "the port of SSH",
     edits: [wiki("expose: { port: 22 }")],
     faults: [
-      "site.yaml:68:15 releases.wiki.expose.port: 22 is taken by SSH on gw; write another, with `servicePort: 22`",
+      "site.yaml:70:15 releases.wiki.expose.port: 22 is taken by SSH on gw; write another, with `servicePort: 22`",
     ],
   },
   {
     title: "ports that only the nodes use",
     edits: [wiki("expose: [{ port: 10250, servicePort: 1 }, { port: 6881 }]")],
     faults: [
-      "site.yaml:68:16 releases.wiki.expose[0].port: 10250 is taken by the kubelet on attic; write another",
-      "site.yaml:68:49 releases.wiki.expose[1].port: 6881 is taken by Ceph (6800 to 7568) on attic; write another, with `servicePort: 6881`",
+      "site.yaml:70:16 releases.wiki.expose[0].port: 10250 is taken by the kubelet on attic; write another",
+      "site.yaml:70:49 releases.wiki.expose[1].port: 6881 is taken by Ceph (6800 to 7568) on attic; write another, with `servicePort: 6881`",
     ],
   },
   {
     title: "the port of MetalLB",
     edits: [range(), wiki("expose: { port: 7946 }")],
     faults: [
-      "site.yaml:68:15 releases.wiki.expose.port: 7946 is taken by MetalLB on attic; write another, with `servicePort: 7946`",
+      "site.yaml:70:15 releases.wiki.expose.port: 7946 is taken by MetalLB on attic; write another, with `servicePort: 7946`",
     ],
   },
   {
     title: "one port for two releases",
     edits: [visits("expose: { port: 1883 }"), wiki("expose: [{ port: 25 }, { port: 1883 }]")],
     faults: [
-      "site.yaml:68:30 releases.wiki.expose[1].port: 1883 is already used by releases.visits; write another, with `servicePort: 1883`",
+      "site.yaml:70:30 releases.wiki.expose[1].port: 1883 is already used by releases.visits; write another, with `servicePort: 1883`",
     ],
   },
   {
     title: "another release's node port",
     edits: [wiki("expose: { port: 30080 }")],
     faults: [
-      "site.yaml:68:15 releases.wiki.expose.port: 30080 is already used by releases.visits; write another, with `servicePort: 30080`",
+      "site.yaml:70:15 releases.wiki.expose.port: 30080 is already used by releases.visits; write another, with `servicePort: 30080`",
     ],
   },
   {
     title: "a Service beside a node port",
     edits: [wiki("expose: { port: 25, nodePort: 30025, service: mail }")],
     faults: [
-      "site.yaml:68:42 releases.wiki.expose.service: has no effect with `nodePort`, which already selects a Service; remove this",
+      "site.yaml:70:42 releases.wiki.expose.service: has no effect with `nodePort`, which already selects a Service; remove this",
     ],
   },
   {
     title: "slips in a list",
     edits: [wiki('expose: [{ prot: 25 }, { port: "26" }, { port: 65536 }]')],
     faults: [
-      "site.yaml:68:16 releases.wiki.expose[0].prot: is unknown; did you mean port?",
-      "site.yaml:68:30 releases.wiki.expose[1].port: must be an integer; remove the quotes",
-      "site.yaml:68:46 releases.wiki.expose[2].port: must be from 1 to 65535",
+      "site.yaml:70:16 releases.wiki.expose[0].prot: is unknown; did you mean port?",
+      "site.yaml:70:30 releases.wiki.expose[1].port: must be an integer; remove the quotes",
+      "site.yaml:70:46 releases.wiki.expose[2].port: must be from 1 to 65535",
     ],
   },
   {
     title: "a bare number in a list",
     edits: [wiki("expose: [1883]")],
     faults: [
-      "site.yaml:68:14 releases.wiki.expose[0]: must be a mapping; write its fields between { and } (port, service, servicePort, from, nodePort, tlsNodePort)",
+      "site.yaml:70:14 releases.wiki.expose[0]: must be a mapping; write its fields between { and } (port, service, servicePort, from, nodePort, tlsNodePort)",
     ],
   },
   {
@@ -87,7 +87,7 @@ export const cases = faultCases("ports and addresses of releases", [
       wiki("expose: [{ port: 25 }, { port: 443 }]"),
     ],
     faults: [
-      "site.yaml:68:28 releases.wiki.expose[1]: `web` takes ports 80 and 443; remove this, and give the release a `page`",
+      "site.yaml:70:28 releases.wiki.expose[1]: `web` takes ports 80 and 443; remove this, and give the release a `page`",
     ],
   },
   {
@@ -122,35 +122,35 @@ export const cases = faultCases("ports and addresses of releases", [
     title: "an address without a range",
     edits: [wiki("address: 192.168.1.241")],
     faults: [
-      "site.yaml:68:5 releases.wiki.address: the cluster has no addresses to assign; add `serviceAddresses: [192.168.1.241]` to `kubernetes`",
+      "site.yaml:70:5 releases.wiki.address: the cluster has no addresses to assign; add `serviceAddresses: [192.168.1.241]` to `kubernetes`",
     ],
   },
   {
     title: "an address beside the range",
     edits: [range(), wiki("address: 192.168.1.11")],
     faults: [
-      "site.yaml:68:5 releases.wiki.address: 192.168.1.11 is not in `kubernetes.serviceAddresses`; write a free one, like 192.168.1.240",
+      "site.yaml:70:5 releases.wiki.address: 192.168.1.11 is not in `kubernetes.serviceAddresses`; write a free one, like 192.168.1.240",
     ],
   },
   {
     title: "one address for two releases",
     edits: [range(), visits("address: 192.168.1.240"), wiki("address: 192.168.1.240")],
     faults: [
-      "site.yaml:68:5 releases.wiki.address: 192.168.1.240 is already used by releases.visits; write a free one, like 192.168.1.241",
+      "site.yaml:70:5 releases.wiki.address: 192.168.1.240 is already used by releases.visits; write a free one, like 192.168.1.241",
     ],
   },
   {
     title: "Services for an address that is not there",
     edits: [wiki("atAddress: [wiki]")],
     faults: [
-      "site.yaml:68:5 releases.wiki.atAddress: is for a release with an `address`; remove this",
+      "site.yaml:70:5 releases.wiki.atAddress: is for a release with an `address`; remove this",
     ],
   },
   {
     title: "a traffic policy without an address",
     edits: [wiki("externalTrafficPolicy: Local")],
     faults: [
-      "site.yaml:68:5 releases.wiki.externalTrafficPolicy: is for a release with an `address`; remove this",
+      "site.yaml:70:5 releases.wiki.externalTrafficPolicy: is for a release with an `address`; remove this",
     ],
   },
   {
@@ -162,14 +162,14 @@ export const cases = faultCases("ports and addresses of releases", [
     title: "Local for two pods",
     edits: fromImages(twoContainers("")),
     faults: [
-      "site.yaml:70:5 releases.wiki.externalTrafficPolicy: a and b run in different pods, so they cannot share an address with Local; write `atAddress: [a]`, or remove this",
+      "site.yaml:72:5 releases.wiki.externalTrafficPolicy: a and b run in different pods, so they cannot share an address with Local; write `atAddress: [a]`, or remove this",
     ],
   },
   {
     title: "Local for a pod on a node that announces nothing",
     edits: [...fromImages("image: a:1\n    ports: [1]\n    host: attic"), atticAway],
     faults: [
-      "site.yaml:71:5 releases.wiki.externalTrafficPolicy: with Local, 192.168.1.241 answers only from a pod on a node in its network, and attic is not; write `host: den` for the container wiki, or remove this",
+      "site.yaml:73:5 releases.wiki.externalTrafficPolicy: with Local, 192.168.1.241 answers only from a pod on a node in its network, and attic is not; write `host: den` for the container wiki, or remove this",
     ],
   },
   {
@@ -177,7 +177,7 @@ export const cases = faultCases("ports and addresses of releases", [
     edits: [...fromImages("image: a:1\n    ports: [1]"), atticAway],
     faults: [],
     warnings: [
-      "site.yaml:70:5 releases.wiki.externalTrafficPolicy: with Local, 192.168.1.241 answers only from a pod on a node in its network, but the pod may be scheduled on attic; write `host: den` for the container wiki",
+      "site.yaml:72:5 releases.wiki.externalTrafficPolicy: with Local, 192.168.1.241 answers only from a pod on a node in its network, but the pod may be scheduled on attic; write `host: den` for the container wiki",
     ],
   },
 ]);

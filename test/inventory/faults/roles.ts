@@ -46,19 +46,19 @@ export const cases = faultCases("roles", [
     title: "roles without their section",
     edits: [
       [
-        "kubernetes:\n  version: v1.36.2\n  podNetwork: 10.244.0.0/16\n  serviceNetwork: 10.96.0.0/16\n",
+        "kubernetes:\n  version: v1.36.2\n  podNetwork: 10.244.0.0/16\n  serviceNetwork: 10.96.0.0/16\n  containerd: 2.2.0\n  parallelReleases: 2\n",
         "",
       ],
     ],
     faults: [
-      "site.yaml:30:3 hosts.attic.roles: attic has the role control-plane, but there is no `kubernetes` section; add `kubernetes: { version: v1.36.8 }`",
+      "site.yaml:30:3 hosts.attic.roles: attic has the role control-plane, but there is no `kubernetes` section; add `kubernetes: { version: v1.36.8, containerd: 2.3.9, parallelReleases: 2 }`",
     ],
   },
   {
     title: "no worker",
     edits: [["roles: [control-plane, worker, storage]", "roles: [control-plane, storage]"]],
     faults: [
-      "site.yaml:59:1 releases: no host has the role worker, which this needs; give it to one: write `roles: [control-plane, storage, worker]` in a copy of classes.node for attic alone",
+      "site.yaml:61:1 releases: no host has the role worker, which this needs; give it to one: write `roles: [control-plane, storage, worker]` in a copy of classes.node for attic alone",
     ],
   },
   {

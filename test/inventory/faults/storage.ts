@@ -11,19 +11,19 @@ export const cases = faultCases("storage", [
     title: "a tiebreaker among three",
     edits: [["replicas: 3", "replicas: 3\n  tiebreaker: gw"]],
     faults: [
-      "site.yaml:53:3 storage.tiebreaker: is only for sites with two storage hosts; remove it",
+      "site.yaml:55:3 storage.tiebreaker: is only for sites with two storage hosts; remove it",
     ],
   },
   {
     title: "a tiebreaker that does not exist",
     edits: [...twoStores, ["replicas: 3", "replicas: 2\n  tiebreaker: loft"]],
-    faults: ["site.yaml:53:3 storage.tiebreaker: there is no host loft; write `tiebreaker: attic`"],
+    faults: ["site.yaml:55:3 storage.tiebreaker: there is no host loft; write `tiebreaker: attic`"],
   },
   {
     title: "a tiebreaker with disks",
     edits: [...twoStores, ["replicas: 3", "replicas: 2\n  tiebreaker: den"]],
     faults: [
-      "site.yaml:53:3 storage.tiebreaker: den has a monitor already, as a storage host; write `tiebreaker: attic`",
+      "site.yaml:55:3 storage.tiebreaker: den has a monitor already, as a storage host; write `tiebreaker: attic`",
     ],
   },
   {
@@ -77,7 +77,7 @@ export const cases = faultCases("storage", [
     title: "more copies than hosts",
     edits: [["replicas: 3", "replicas: 4"]],
     faults: [
-      "site.yaml:52:3 storage.replicas: 4 copies need 4 hosts with the role storage, but there are 3; add such hosts with `disks`, or write `replicas: 3`",
+      "site.yaml:54:3 storage.replicas: 4 copies need 4 hosts with the role storage, but there are 3; add such hosts with `disks`, or write `replicas: 3`",
     ],
   },
   {
@@ -86,7 +86,7 @@ export const cases = faultCases("storage", [
       ["replicas: 3", "replicas: 3\n  erase: [home, /dev/disk/by-id/ata-one, /dev/disk/by-id/no]"],
     ],
     faults: [
-      "site.yaml:53:42 storage.erase[2]: /dev/disk/by-id/no is neither this site's name (home) nor a disk of its hosts; write one of these, or remove it",
+      "site.yaml:55:42 storage.erase[2]: /dev/disk/by-id/no is neither this site's name (home) nor a disk of its hosts; write one of these, or remove it",
     ],
   },
   {
@@ -97,31 +97,31 @@ export const cases = faultCases("storage", [
     ],
     faults: [
       "site.yaml:16:5 hosts.gw.port: 7480 is taken by object storage on gw; write another",
-      'site.yaml:54:30 storage.objects.users[1]: "Videos" may have only a-z, digits and inner hyphens; write videos wherever this name appears',
-      "site.yaml:54:38 storage.objects.users[2]: photos is listed twice; remove one",
+      'site.yaml:56:30 storage.objects.users[1]: "Videos" may have only a-z, digits and inner hyphens; write videos wherever this name appears',
+      "site.yaml:56:38 storage.objects.users[2]: photos is listed twice; remove one",
     ],
   },
   {
     title: "object storage for nobody",
     edits: [["replicas: 3", "replicas: 3\n  objects: { users: [] }"]],
     faults: [
-      "site.yaml:53:14 storage.objects.users: is empty; write at least one user, or remove `objects`",
+      "site.yaml:55:14 storage.objects.users: is empty; write at least one user, or remove `objects`",
     ],
   },
   {
     title: "no copy",
     edits: [["replicas: 3", "replicas: 0"]],
-    faults: ["site.yaml:52:3 storage.replicas: must be from 1 to 7"],
+    faults: ["site.yaml:54:3 storage.replicas: must be from 1 to 7"],
   },
   {
     title: "storage without a version",
     edits: [["  version: 20.2.4\n", ""]],
-    faults: ["site.yaml:50:1 storage.version: is missing; write a line like `version: 20.2.4`"],
+    faults: ["site.yaml:52:1 storage.version: is missing; write a line like `version: 20.2.4`"],
   },
   {
     title: "a version with a letter",
     edits: [["20.2.4", "v20.2.4"]],
-    faults: ["site.yaml:51:3 storage.version: v20.2.4 is invalid; write 20.2.4"],
+    faults: ["site.yaml:53:3 storage.version: v20.2.4 is invalid; write 20.2.4"],
   },
   {
     title: "the role without the section",
@@ -139,7 +139,7 @@ export const cases = faultCases("storage", [
     title: "an `erase` entry that names nothing",
     edits: [["  replicas: 3", "  replicas: 3\n  erase: [hmoe, /dev/disk/by-id/ata-two]"]],
     faults: [
-      "site.yaml:53:11 storage.erase[0]: hmoe is neither this site's name (home) nor a disk of its hosts; write one of these, or remove it",
+      "site.yaml:55:11 storage.erase[0]: hmoe is neither this site's name (home) nor a disk of its hosts; write one of these, or remove it",
     ],
   },
   {
@@ -168,7 +168,7 @@ export const cases = faultCases("storage", [
     title: "a version with a leading zero",
     edits: [["version: 20.2.4", "version: 20.02.4"]],
     faults: [
-      "site.yaml:51:3 storage.version: 20.02.4 is invalid; write its numbers without leading zeros, as in 20.2.4",
+      "site.yaml:53:3 storage.version: 20.02.4 is invalid; write its numbers without leading zeros, as in 20.2.4",
     ],
   },
   {
@@ -194,7 +194,7 @@ export const cases = faultCases("storage", [
       ["    disks: [/dev/disk/by-id/ata-four]\n", ""],
     ],
     faults: [
-      "site.yaml:49:3 storage.replicas: no host has the role storage to keep the copy; give it to one, with `disks`: write `roles: [control-plane, worker, storage]` in a copy of classes.node for attic alone",
+      "site.yaml:51:3 storage.replicas: no host has the role storage to keep the copy; give it to one, with `disks`: write `roles: [control-plane, worker, storage]` in a copy of classes.node for attic alone",
     ],
   },
 ]);

@@ -18,7 +18,7 @@ export const cases = faultCases("slips of YAML", [
     title: "a comma too few",
     edits: [[expose, "expose: { port: 80 nodePort: 30080 }"]],
     faults: [
-      "site.yaml:63:21: between brackets, only commas separate entries; add the one that is missing",
+      "site.yaml:65:21: between brackets, only commas separate entries; add the one that is missing",
     ],
   },
   {
@@ -39,7 +39,7 @@ export const cases = faultCases("slips of YAML", [
     title: "an apostrophe in quotes",
     edits: [["greeting: hello", "greeting: 'it's'"]],
     faults: [
-      "site.yaml:65:21: not valid YAML: Unexpected scalar at node end; check the quotes, brackets and commas of this line",
+      "site.yaml:67:21: not valid YAML: Unexpected scalar at node end; check the quotes, brackets and commas of this line",
     ],
   },
   {
@@ -53,7 +53,7 @@ export const cases = faultCases("slips of YAML", [
   {
     title: "an open quote below a valid one of several lines",
     edits: [["greeting: hello", "greeting: 'a\n        b'\n      other: 'c"]],
-    faults: ["site.yaml:67:14: this quote is never closed; close it with '"],
+    faults: ["site.yaml:69:14: this quote is never closed; close it with '"],
   },
   {
     title: "a file with line ends of long ago",

@@ -80,7 +80,7 @@ export const cases = faultCases("the text", [
     title: "an alias of nothing",
     edits: [["greeting: hello", "greeting: *nothing"]],
     faults: [
-      "site.yaml:65:17 releases.visits.values.greeting: there is no anchor &nothing above; write the value out, in quotes if it begins with *",
+      "site.yaml:67:17 releases.visits.values.greeting: there is no anchor &nothing above; write the value out, in quotes if it begins with *",
     ],
   },
   {
@@ -91,20 +91,20 @@ export const cases = faultCases("the text", [
   {
     title: "a tag",
     edits: [["greeting: hello", "greeting: !secret hello"]],
-    faults: ["site.yaml:65:17: tags (!name) are not supported; write a plain value"],
+    faults: ["site.yaml:67:17: tags (!name) are not supported; write a plain value"],
   },
   {
     title: "a mapping as a key",
     edits: [["greeting: hello", "{ a: b }: hello"]],
     faults: [
-      "site.yaml:65:7 releases.visits.values: a key must be a plain scalar; write `name: value`",
+      "site.yaml:67:7 releases.visits.values: a key must be a plain scalar; write `name: value`",
     ],
   },
   {
     title: "a name that objects have already",
     edits: [["greeting: hello", "__proto__: hello"]],
     faults: [
-      "site.yaml:65:7 releases.visits.values.__proto__: this name is not supported; choose another",
+      "site.yaml:67:7 releases.visits.values.__proto__: this name is not supported; choose another",
     ],
   },
   {
@@ -144,7 +144,7 @@ export const cases = faultCases("the text", [
     title: "a list in a list in a list",
     edits: [["greeting: hello", `greeting: ${"[".repeat(90)}${"]".repeat(90)}`]],
     faults: [
-      "site.yaml:65:77 releases.visits.values: is nested more than 64 levels deep; flatten it",
+      "site.yaml:67:77 releases.visits.values: is nested more than 64 levels deep; flatten it",
     ],
   },
   {
@@ -199,7 +199,7 @@ export const cases = faultCases("the text", [
   },
   {
     title: "a Windows file with a byte order mark keeps its places",
-    text: "\ufeffsite: Home\r\nhosts: {}\r\nmesh: {}\r\n",
+    text: "\ufeffsite: Home\r\nhosts: {}\r\nmesh: {}\r\ndefaults: 2027\r\n",
     faults: [
       "site.yaml:1:1 classes: is missing, but every host needs a class; write a line like `classes: { node: { architecture: amd64 } }`",
       'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name appears',

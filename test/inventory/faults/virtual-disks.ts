@@ -11,49 +11,49 @@ export const cases = faultCases("virtual disks", [
     title: "a size in other units",
     edits: disks(vault.replace("100Gi", "100 GB")),
     faults: [
-      'site.yaml:54:14 storage.virtualDisks.vault.size: "100 GB" is not a disk\'s size in whole Gi or Ti; write 100Gi',
+      'site.yaml:56:14 storage.virtualDisks.vault.size: "100 GB" is not a disk\'s size in whole Gi or Ti; write 100Gi',
     ],
   },
   {
     title: "less than the smallest size",
     edits: disks(vault.replace("100Gi", "512Mi")),
     faults: [
-      "site.yaml:54:14 storage.virtualDisks.vault.size: 512Mi is not a disk's size in whole Gi or Ti; write one like 100Gi",
+      "site.yaml:56:14 storage.virtualDisks.vault.size: 512Mi is not a disk's size in whole Gi or Ti; write one like 100Gi",
     ],
   },
   {
     title: "an unknown host",
     edits: disks(vault.replace("nas", "atic")),
     faults: [
-      "site.yaml:54:27 storage.virtualDisks.vault.host: there is no host atic; did you mean attic?",
+      "site.yaml:56:27 storage.virtualDisks.vault.host: there is no host atic; did you mean attic?",
     ],
   },
   {
     title: "the site's name",
     edits: disks(vault.replace("vault", "home")),
     faults: [
-      "site.yaml:54:5 storage.virtualDisks.home: in `erase`, this name stands for the site itself; choose another name",
+      "site.yaml:56:5 storage.virtualDisks.home: in `erase`, this name stands for the site itself; choose another name",
     ],
   },
   {
     title: "in a system folder",
     edits: disks(vault.replace("/srv", "/etc")),
     faults: [
-      "site.yaml:54:38 storage.virtualDisks.vault.mountPoint: /etc/vault is in a system folder; write a path like /mnt/vault",
+      "site.yaml:56:38 storage.virtualDisks.vault.mountPoint: /etc/vault is in a system folder; write a path like /mnt/vault",
     ],
   },
   {
     title: "inside the CephFS",
     edits: disks(vault.replace("/srv", "/srv/home")),
     faults: [
-      "site.yaml:54:38 storage.virtualDisks.vault.mountPoint: /srv/home/vault overlaps the CephFS at /srv/home; write a path like /mnt/vault",
+      "site.yaml:56:38 storage.virtualDisks.vault.mountPoint: /srv/home/vault overlaps the CephFS at /srv/home; write a path like /mnt/vault",
     ],
   },
   {
     title: "two in one folder",
     edits: disks(vault, vault.replace("vault", "spare")),
     faults: [
-      "site.yaml:55:38 storage.virtualDisks.spare.mountPoint: /srv/vault overlaps the disk vault at /srv/vault; write a path like /mnt/spare",
+      "site.yaml:57:38 storage.virtualDisks.spare.mountPoint: /srv/vault overlaps the disk vault at /srv/vault; write a path like /mnt/spare",
     ],
   },
 ]);

@@ -3,12 +3,13 @@ import { faultCases } from "../support/cases";
 
 /** A cluster whose first node is "one". @param second fields of a second one */
 const cluster = (second?: string) => `site: hut
+defaults: 2027
 classes: { box: { architecture: arm64 } }
 hosts:
   one: { class: box, roles: [control-plane, worker], address: one.lan, mesh: 10.1.0.1, hostKey: ${hostKey("A")} }
   ${second ? `new: { class: box, address: new.lan, mesh: 10.1.0.2, hostKey: ${hostKey("B")}, ${second} }` : ""}
 mesh: { kind: wireguard, network: 10.1.0.0/24 }
-kubernetes: { version: v1.36.8 }
+kubernetes: { version: v1.36.8, containerd: 2.2.0 }
 `;
 const container = "{ image: example.org/wiki:1, volumes: { /data: 1Gi } }";
 const unshared =
@@ -26,26 +27,26 @@ export const cases = faultCases("volumes", [
       ["\nreleases:\n", "\nvolumes: { class: shared, erase: [wiki/pages, pages] }\nreleases:\n"],
     ],
     faults: [
-      "site.yaml:59:47 volumes.erase[1]: pages is not a claim; write its namespace and name, like wiki/pages",
+      "site.yaml:61:47 volumes.erase[1]: pages is not a claim; write its namespace and name, like wiki/pages",
     ],
   },
   {
     title: "volumes without a cluster",
     text: `${least}volumes: { class: shared }\n`,
     faults: [
-      "site.yaml:6:1 volumes: there is no `kubernetes` section, which this needs; add `kubernetes: { version: v1.36.8 }` and write `roles: [control-plane, worker]` in hosts.one, or remove this",
+      "site.yaml:7:1 volumes: there is no `kubernetes` section, which this needs; add `kubernetes: { version: v1.36.8, containerd: 2.3.9 }` and write `roles: [control-plane, worker]` in hosts.one, or remove this",
     ],
   },
   { title: "volumes on the only node", text: `${cluster()}volumes: {}\n`, faults: [] },
   {
     title: "volumes on two nodes without shared files",
     text: `${cluster("roles: [worker]")}volumes: {}\n`,
-    faults: [`site.yaml:8:1 volumes: ${unshared}`],
+    faults: [`site.yaml:9:1 volumes: ${unshared}`],
   },
   {
     title: "an image's volumes on two nodes without shared files",
     text: `${cluster("roles: [worker]")}releases:\n  wiki: ${container}\n`,
-    faults: [`site.yaml:9:49 releases.wiki.volumes./data: ${unshared}`],
+    faults: [`site.yaml:10:49 releases.wiki.volumes./data: ${unshared}`],
   },
   {
     title: "a local volume and its lists on two nodes without shared files",
@@ -62,8 +63,8 @@ releases:
   films: { image: example.org/films:1, host: new, volumes: { /data: { path: /mnt, local: true } } }
 `,
     faults: [
-      "site.yaml:9:3 releases.wiki.host: is missing, and a local volume is on the disk of one worker; write a line like `host: new`",
-      "site.yaml:10:83 releases.films.volumes./data.local: is for a volume that Croft creates, not for a `path`; remove this",
+      "site.yaml:10:3 releases.wiki.host: is missing, and a local volume is on the disk of one worker; write a line like `host: new`",
+      "site.yaml:11:83 releases.films.volumes./data.local: is for a volume that Croft creates, not for a `path`; remove this",
     ],
   },
   {
@@ -77,8 +78,8 @@ releases:
       c: { image: example.org/wiki:1, host: one, volumes: { /c: { size: 1Gi, name: logs } } }
 `,
     faults: [
-      "site.yaml:13:39 releases.wiki.programs.b.host: the local volume html is on the disk of one in releases.wiki.programs.a; write a line like `host: one`",
-      "site.yaml:14:61 releases.wiki.programs.c.volumes./c.local: logs is local in releases.wiki.programs.a; write a line like `local: true`",
+      "site.yaml:14:39 releases.wiki.programs.b.host: the local volume html is on the disk of one in releases.wiki.programs.a; write a line like `host: one`",
+      "site.yaml:15:61 releases.wiki.programs.c.volumes./c.local: logs is local in releases.wiki.programs.a; write a line like `local: true`",
     ],
   },
   {
@@ -88,7 +89,7 @@ neighbours: { nas: { address: 192.168.1.5 } }
 nfs: { host: nas, directory: /volume1/home, mountPoint: /srv/home }
 `,
     faults: [
-      "site.yaml:10:8 nfs.host: only hosts at home mount nas, so volumes would be empty on the worker new, which faces the internet; write a host that shares its files over the mesh, like one",
+      "site.yaml:11:8 nfs.host: only hosts at home mount nas, so volumes would be empty on the worker new, which faces the internet; write a host that shares its files over the mesh, like one",
     ],
   },
 ]);

@@ -21,7 +21,7 @@ export const cases = faultCases("web", [
     title: "two web apps with one name",
     edits: [...pages, ["name: read", "name: wiki"]],
     faults: [
-      "site.yaml:69:13 releases.wiki.page.name: wiki is already used by releases.visits; write another, or add a line like `path: /wiki`",
+      "site.yaml:71:13 releases.wiki.page.name: wiki is already used by releases.visits; write another, or add a line like `path: /wiki`",
     ],
   },
   {
@@ -40,8 +40,8 @@ export const cases = faultCases("web", [
       "{ name: wiki, path: /, service: a, port: 80 }",
     ),
     faults: [
-      "site.yaml:71:23 releases.wiki.page[1].path: /a of read is already used by releases.wiki.page[0]; write another, like /a/v2",
-      "site.yaml:72:11 releases.wiki.page[2].name: wiki is already used by releases.visits; write another, or add a line like `path: /wiki`",
+      "site.yaml:73:23 releases.wiki.page[1].path: /a of read is already used by releases.wiki.page[0]; write another, like /a/v2",
+      "site.yaml:74:11 releases.wiki.page[2].name: wiki is already used by releases.visits; write another, or add a line like `path: /wiki`",
     ],
   },
   {
@@ -51,15 +51,15 @@ export const cases = faultCases("web", [
       "{ name: wiki, path: /a/../b, service: a, port: 80 }",
     ),
     faults: [
-      "site.yaml:70:23 releases.wiki.page[0].path: api/* is not a path prefix; write /api",
-      "site.yaml:71:23 releases.wiki.page[1].path: /a/../b is not a path prefix; write one like /api, with letters, digits and . _ ~ @ + : - between the slashes",
+      "site.yaml:72:23 releases.wiki.page[0].path: api/* is not a path prefix; write /api",
+      "site.yaml:73:23 releases.wiki.page[1].path: /a/../b is not a path prefix; write one like /api, with letters, digits and . _ ~ @ + : - between the slashes",
     ],
   },
   {
     title: "a chart's second route without a Service",
     edits: listed("{ name: read, service: a, port: 80 }", "{ name: edit, port: 80 }"),
     faults: [
-      "site.yaml:71:9 releases.wiki.page[1].service: is missing; write a line like `service: wiki`",
+      "site.yaml:73:9 releases.wiki.page[1].service: is missing; write a line like `service: wiki`",
     ],
   },
   {
@@ -72,16 +72,16 @@ export const cases = faultCases("web", [
       ],
     ],
     faults: [
-      "site.yaml:69:15 releases.wiki.expose.port: wiki has `runBefore`, so it serves nothing; write one like `service: app`",
-      "site.yaml:70:25 releases.wiki.page.service: wiki has `runBefore`, so it serves nothing; write app",
+      "site.yaml:71:15 releases.wiki.expose.port: wiki has `runBefore`, so it serves nothing; write one like `service: app`",
+      "site.yaml:72:25 releases.wiki.page.service: wiki has `runBefore`, so it serves nothing; write app",
     ],
   },
   {
     title: "web apps on a site without `web`",
     edits: pages.slice(1),
     faults: [
-      "site.yaml:63:5 releases.visits.page: there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`",
-      "site.yaml:68:5 releases.wiki.page: there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`",
+      "site.yaml:65:5 releases.visits.page: there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`",
+      "site.yaml:70:5 releases.wiki.page: there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`",
     ],
   },
   {
@@ -94,8 +94,8 @@ export const cases = faultCases("web", [
       ],
     ],
     faults: [
-      "site.yaml:64:5 releases.visits.expose: `web` takes ports 80 and 443; write `page: { name: visits, service: visits, port: 80 }` instead, with name and port of its Service",
-      "site.yaml:70:5 releases.wiki.expose: `web` takes ports 80 and 443; remove this, since the release has a `page`",
+      "site.yaml:66:5 releases.visits.expose: `web` takes ports 80 and 443; write `page: { name: visits, service: visits, port: 80 }` instead, with name and port of its Service",
+      "site.yaml:72:5 releases.wiki.expose: `web` takes ports 80 and 443; remove this, since the release has a `page`",
     ],
   },
   {
@@ -106,8 +106,8 @@ export const cases = faultCases("web", [
       ["certificates: own", "certificates: somebody"],
     ],
     faults: [
-      "site.yaml:59:8 web.domain: 192.168.1.10 is not a domain; write one like example.org or home.internal",
-      'site.yaml:59:30 web.certificates: "somebody" is unknown; write one of letsencrypt, own',
+      "site.yaml:61:8 web.domain: 192.168.1.10 is not a domain; write one like example.org or home.internal",
+      'site.yaml:61:30 web.certificates: "somebody" is unknown; write one of letsencrypt, own',
     ],
   },
   {
@@ -127,7 +127,7 @@ export const cases = faultCases("web", [
     title: "Let's Encrypt for names that it cannot find",
     edits: [...pages, ["certificates: own", "certificates: letsencrypt"]],
     faults: [
-      "site.yaml:59:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or `certificates: own`",
+      "site.yaml:61:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or `certificates: own`",
     ],
   },
   {
@@ -140,21 +140,21 @@ export const cases = faultCases("web", [
       ],
     ],
     faults: [
-      "site.yaml:59:58 web.email: me is not an email address; write one like me@example.org",
-      "site.yaml:59:77 web.acme.server: acme.home.internal is not a base URL; write one like https://acme.example.org/directory",
-      "site.yaml:59:105 web.acme.authority: is not a certificate; write its PEM text, from -----BEGIN CERTIFICATE----- on",
+      "site.yaml:61:58 web.email: me is not an email address; write one like me@example.org",
+      "site.yaml:61:77 web.acme.server: acme.home.internal is not a base URL; write one like https://acme.example.org/directory",
+      "site.yaml:61:105 web.acme.authority: is not a certificate; write its PEM text, from -----BEGIN CERTIFICATE----- on",
     ],
   },
   {
     title: "an email address for the site's own CA",
     edits: [...pages, ["certificates: own", "certificates: own, email: me@example.org"]],
-    faults: ["site.yaml:59:50 web.email: is for `certificates: letsencrypt`; remove this"],
+    faults: ["site.yaml:61:50 web.email: is for `certificates: letsencrypt`; remove this"],
   },
   {
     title: "a domain with a scheme",
     edits: [...pages, ["domain: home.internal", "domain: https://home.internal"]],
     faults: [
-      "site.yaml:59:8 web.domain: https://home.internal is not a domain; write one like example.org or home.internal",
+      "site.yaml:61:8 web.domain: https://home.internal is not a domain; write one like example.org or home.internal",
     ],
   },
   {

@@ -21,28 +21,28 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: letsencrypt, dnsProvider: cloudfare, dnsResolvers: [dns.lan]",
     ),
     faults: [
-      "site.yaml:59:56 web.dnsProvider: cloudfare is not one of lego's providers (https://go-acme.github.io/lego/dns/); did you mean cloudflare?",
-      "site.yaml:59:95 web.dnsResolvers[0]: dns.lan is not an IP address, with or without a port; write one like 9.9.9.9",
+      "site.yaml:61:56 web.dnsProvider: cloudfare is not one of lego's providers (https://go-acme.github.io/lego/dns/); did you mean cloudflare?",
+      "site.yaml:61:95 web.dnsResolvers[0]: dns.lan is not an IP address, with or without a port; write one like 9.9.9.9",
     ],
   },
   {
     title: "a provider for the site's own CA",
     edits: withWeb("domain: example.org, certificates: own, dnsProvider: desec"),
     faults: [
-      "site.yaml:59:48 web.dnsProvider: is for `certificates: letsencrypt`; write that, or remove this",
+      "site.yaml:61:48 web.dnsProvider: is for `certificates: letsencrypt`; write that, or remove this",
     ],
   },
   {
     title: "a provider for a domain that nobody owns",
     edits: withWeb("domain: home.internal, certificates: letsencrypt, dnsProvider: desec"),
     faults: [
-      "site.yaml:59:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or `certificates: own` without `dnsProvider`",
+      "site.yaml:61:8 web.domain: home.internal is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or `certificates: own` without `dnsProvider`",
     ],
   },
   {
     title: "resolvers without a provider",
     edits: withWeb("domain: example.org, certificates: letsencrypt, dnsResolvers: [9.9.9.9]"),
-    faults: ["site.yaml:59:56 web.dnsResolvers: is for a `dnsProvider`; remove this"],
+    faults: ["site.yaml:61:56 web.dnsResolvers: is for a `dnsProvider`; remove this"],
   },
   {
     title: "a backend at 192.168.1.5:5000",
@@ -50,7 +50,7 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: own, pages: { files: '192.168.1.5:5000' }, fromInternet: [files]",
     ),
     faults: [
-      "site.yaml:59:57 web.pages.files: 192.168.1.5:5000 is not a base URL; write one like http://192.168.1.5:5000",
+      "site.yaml:61:57 web.pages.files: 192.168.1.5:5000 is not a base URL; write one like http://192.168.1.5:5000",
     ],
   },
   {
@@ -59,7 +59,7 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: own, pages: { files: 'http://localhost:5000' }, fromInternet: [files]",
     ),
     faults: [
-      "site.yaml:59:57 web.pages.files: localhost cannot be reached from a pod; write one like http://192.168.1.5:5000",
+      "site.yaml:61:57 web.pages.files: localhost cannot be reached from a pod; write one like http://192.168.1.5:5000",
     ],
   },
   {
@@ -68,7 +68,7 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: own, pages: { files: 'http://nas:5000' }, fromInternet: [files]",
     ),
     faults: [
-      "site.yaml:59:57 web.pages.files: nas is not an IP address; write one like http://192.168.1.5:5000",
+      "site.yaml:61:57 web.pages.files: nas is not an IP address; write one like http://192.168.1.5:5000",
     ],
   },
   {
@@ -77,7 +77,7 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: own, pages: { files: 'http://192.168.1.5/admin' }, fromInternet: [files]",
     ),
     faults: [
-      "site.yaml:59:57 web.pages.files: http://192.168.1.5/admin has a path, but a route cannot target a path on its backend; write http://192.168.1.5",
+      "site.yaml:61:57 web.pages.files: http://192.168.1.5/admin has a path, but a route cannot target a path on its backend; write http://192.168.1.5",
     ],
   },
   {
@@ -86,21 +86,21 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: own, pages: { files: 'https://192.168.1.10' }, fromInternet: [files]",
     ),
     faults: [
-      "site.yaml:59:57 web.pages.files: https://192.168.1.10 is the reverse proxy itself; write one like http://192.168.1.5:5000",
+      "site.yaml:61:57 web.pages.files: https://192.168.1.10 is the reverse proxy itself; write one like http://192.168.1.5:5000",
     ],
   },
   {
     title: "a backend called read",
     edits: withWeb("domain: example.org, certificates: own, pages: { read: 'http://192.168.1.5' }"),
     faults: [
-      "site.yaml:59:57 web.pages.read: releases.wiki needs the name read for itself; choose another name",
+      "site.yaml:61:57 web.pages.read: releases.wiki needs the name read for itself; choose another name",
     ],
   },
   {
     title: "a backend called wiki",
     edits: withWeb("domain: example.org, certificates: own, pages: { wiki: 'http://192.168.1.5' }"),
     faults: [
-      "site.yaml:59:57 web.pages.wiki: releases.wiki needs the name wiki for itself; choose another name",
+      "site.yaml:61:57 web.pages.wiki: releases.wiki needs the name wiki for itself; choose another name",
     ],
   },
   {
@@ -109,8 +109,8 @@ export const cases = faultCases("wildcard and outside", [
       "domain: example.org, certificates: own, pages: { files: 'http://192.168.1.5' }, fromInternet: [fils, read]",
     ),
     faults: [
-      "site.yaml:59:103 web.fromInternet[0]: fils is not in web.pages, and a release has its `from` in its `page`; did you mean files?",
-      "site.yaml:59:109 web.fromInternet[1]: read is not in web.pages, and a release has its `from` in its `page`; remove this",
+      "site.yaml:61:103 web.fromInternet[0]: fils is not in web.pages, and a release has its `from` in its `page`; did you mean files?",
+      "site.yaml:61:109 web.fromInternet[1]: read is not in web.pages, and a release has its `from` in its `page`; remove this",
     ],
   },
 ]);

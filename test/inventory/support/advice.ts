@@ -128,7 +128,8 @@ const here: readonly Step[] = [
     /; write its fields between \{ and \} \((.*)\)/,
     (o, fields) => {
       o.set({});
-      const required = /^(class|address|mesh|hostKey|architecture|chart|http|registry)$/;
+      const required =
+        /^(class|address|mesh|hostKey|architecture|chart|http|registry|containerd|parallelReleases)$/;
       if (o.path[0] === "classes") o.choose([...o.path, "roles"]);
       fields
         .split(", ")
@@ -150,6 +151,7 @@ const here: readonly Step[] = [
       o.remove();
     },
   ],
+  [/; remove `(\w+): false` from `kubernetes`/, (o, key) => o.remove(["kubernetes", key])],
   [
     /; (?:for anything else, )?remove `(\w+)`/,
     (o, key) => o.remove(o.path.slice(0, o.path.indexOf(key) + 1)),

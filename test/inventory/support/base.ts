@@ -16,7 +16,7 @@ export function hostKey(letter: string): string {
 
 /** A site without faults that uses every section. No two of its numbers are equal by chance. */
 export const base = `site: home
-
+defaults: 2027
 classes:
   gate:
     architecture: amd64
@@ -63,6 +63,8 @@ kubernetes:
   version: v1.36.2
   podNetwork: 10.244.0.0/16
   serviceNetwork: 10.96.0.0/16
+  containerd: 2.2.0
+  parallelReleases: 2
 
 storage:
   version: 20.2.4
@@ -87,6 +89,7 @@ releases:
 
 /** A site with all required fields and no others. */
 export const least = `site: hut
+defaults: 2027
 classes: { box: { architecture: arm64 } }
 hosts:
   one: { class: box, address: one.lan, mesh: 10.1.0.1, hostKey: ${hostKey("A")} }

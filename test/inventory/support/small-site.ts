@@ -6,12 +6,13 @@ const textsWith = (more: string) => ({
   inventory: {
     file: "site.yaml",
     text: `site: home
+defaults: 2027
 classes: { pc: { architecture: amd64 } }
 hosts:
   nuc: { class: pc, address: 192.168.1.11, mesh: 10.66.0.1, hostKey: ${hostKey("A")}, roles: [control-plane, worker] }
   nas: { class: pc, address: 192.168.1.12, mesh: 10.66.0.2, hostKey: ${hostKey("B")}, roles: [worker] }
 mesh: { kind: wireguard, network: 10.66.0.0/24 }
-kubernetes: { version: v1.36.8 }
+kubernetes: { version: v1.36.8, containerd: 2.2.0, parallelReleases: 2 }
 ${more}
 `,
   },

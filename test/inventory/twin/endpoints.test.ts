@@ -146,7 +146,7 @@ test("the firewall opens only the ports of resolvers, package mirrors and regist
   };
   const sources =
     "URIs: http://192.168.1.5:3142/debian\n\nURIs: http://mirror.example.org/debian\n";
-  const plan = planFirewall(inventory, twinNetwork("lab"), "nameserver 192.168.1.1\n", sources);
+  const plan = planFirewall(inventory, twinNetwork("lab"), "nameserver 192.168.1.1\n", sources, {});
   expect(plan.allowed.map(({ host, port }) => `${host}:${port}`)).toEqual([
     "192.168.1.1:53",
     "192.168.1.3:53",

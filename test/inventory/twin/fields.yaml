@@ -132,7 +132,6 @@ noOutsideAddress:
   - volumes.class
   - volumes.defaultHost
   - volumes.localCharts
-  - volumes.colocate
   - volumes.erase
   - volumes.abandon
   - registries.*.username
@@ -197,8 +196,6 @@ noOutsideAddress:
   - builds.hosts
   - web.domain
   - web.startPage
-  - web.chartIngresses
-  - web.chartLogins
   - web.acme.authority
   - web.fromInternet
   - web.from
@@ -208,6 +205,7 @@ noOutsideAddress:
   - web.forwardAuth.headers
   - web.logins.*.except
   - monitoring.keep
+  - monitoring.from
   - monitoring.alerts.mail.from
   - monitoring.alerts.mail.username
   - monitoring.alerts.mail.tls
@@ -223,7 +221,6 @@ noOutsideAddress:
   - backups.folders
   - backups.exclude
   - backups.releases.*.volumes.*
-  - backups.allReleases
   - backups.copyTo.bucket
   - backups.copyTo.region
   - scripts.*.hosts

@@ -1,5 +1,6 @@
 # A site with every kind of outside endpoint. Each is in 192.168.0.0/16 or has "real" in its name.
 site: home
+defaults: 2027
 classes:
   box: { architecture: amd64 }
 hosts:
@@ -35,6 +36,7 @@ mesh:
 kubernetes:
   version: v1.36.8
   containerd: 2.3.9
+  parallelReleases: 2
   address: 192.168.1.9
   serviceAddresses: [192.168.1.240-192.168.1.249]
 nfs: { host: nas, directory: /volume1/real, mountPoint: /srv/home }

@@ -36,8 +36,8 @@ function declare(more: object | false = {}): void {
       { edge: ["load-balancer"], one: ["control-plane", "worker", "monitoring"] },
       {
         ...{ kubernetes, volumes: {}, monitoring: {}, dns: { hosts: ["one"] } },
-        web: { domain: "apps.test", certificates: "own", from: "internet", chartIngresses: true },
-        backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], allReleases: true },
+        web: { domain: "apps.test", certificates: "own", from: "internet" },
+        backups: { to: "one:/srv/backups", folders: ["/etc/ssh"] },
         releases: {
           files: { namespace: "ledger", chart: `${fixture}/manifests` },
           ...(ledger && { ledger }),

@@ -15,6 +15,7 @@ const stack = "fields";
 const { gateway } = twinNetwork(stack);
 const inventory = {
   site: stack,
+  defaults: 2027,
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
   hosts: { solo: { class: "box", address: addressIn(stack, 11), mesh: "10.66.0.11" } },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },

@@ -23,6 +23,7 @@ const address = addressIn(stack, 11);
 const domain = "home.internal";
 const inventory = {
   site: stack,
+  defaults: 2027,
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
   hosts: { solo: { class: "box", address, mesh: "10.66.0.11" } },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },

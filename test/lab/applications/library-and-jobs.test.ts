@@ -58,6 +58,7 @@ function inventory({ note = "first", volume = "data", jobs = {}, more = {} } = {
   return stringify(
     {
       site: stack,
+      defaults: 2027,
       classes: { box: { architecture: "amd64", roles } },
       hosts: { pi1: { class: "box", address, mesh: "10.66.0.11" } },
       mesh: { kind: "wireguard", network: "10.66.0.0/24" },

@@ -19,6 +19,7 @@ const folder = mkdtempSync(join(tmpdir(), "croft-abreast-"));
 function declare(parallelReleases: number | undefined, releases: object): void {
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
     hosts: { solo: { class: "box", address, mesh: "10.66.0.11" } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },

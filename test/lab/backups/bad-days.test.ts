@@ -81,6 +81,8 @@ beforeAll(async () => {
   await site.up();
   await rows(saved[0]);
   await Promise.all(["one", "two"].map((host) => on(host, "systemctl start croft-backup")));
+  releasedInit = undefined;
+  declare("two:/srv/backups");
   updateCroft(project);
 });
 afterAll(async () => {

@@ -9,7 +9,7 @@ import { applicationRecipes } from "../../../lab/mirror/images/applications/reci
 import { debianSources, expirySetting } from "../../../lab/twin/debian-sources";
 import { TESTING } from "../../../lab/twin/recipe";
 import { asInstalled, NewUser, password } from "../support/new-user";
-import { addressIn, inventoryOf, kubernetesOfInit as kubernetes } from "../support/own-site";
+import { addressIn, inventoryOf, kubernetes as kubernetes } from "../support/own-site";
 import { installPackage } from "../support/package";
 import { LabSite } from "../support/site";
 
@@ -23,7 +23,7 @@ const releases = {
 };
 const folders = {
   files: "/srv/croft-local/files/files-data/data",
-  stateful: "/srv/croft-local/default/stateful/data",
+  stateful: "/srv/croft-local/stateful/stateful/data",
 };
 
 const sources = debianSources(TESTING);

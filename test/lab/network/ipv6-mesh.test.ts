@@ -9,6 +9,7 @@ import { eventually, LabSite } from "../support/site";
 const stack = "six";
 const inventory = `
 site: six
+defaults: 2027
 classes:
   brain: { architecture: amd64, roles: [control-plane, worker] }
   muscle: { architecture: amd64, roles: [worker] }

@@ -36,12 +36,7 @@ let site: LabSite;
 
 /** @param isProtected whether it keeps the protections that `init` writes */
 function declare(isProtected: boolean, more: object = {}): void {
-  const protections = [
-    "firewall",
-    "kubernetes.networkPolicies",
-    "kubernetes.chartPolicies",
-    "web.chartLogins",
-  ];
+  const protections = ["firewall", "kubernetes.networkPolicies", "kubernetes.chartPolicies"];
   const vault = {
     ...{ chart: "test/lab/support/vault", namespace: "vault" },
     page: { name: "vault", service: "vault", port: 8080, login: {} },
@@ -202,10 +197,8 @@ test("without the protections, every way is open", async () => {
   await site.lab("env");
   await arrange();
   expect(output).toContain("Deployment vault mounts the host path /var/log");
-  expect(output).toContain("without its login; add `chartLogins: true` to `web`");
   await expectPublished();
   await expectSideDoors("open");
-  await expectStatus(200, otherHosts);
   await expectConnections(site, nodes, "open");
 });
 

@@ -9,6 +9,7 @@ import { LabSite } from "../support/site";
 const stack = "road";
 
 const inventory = (laptop: "a host" | "a peer") => `site: ${stack}
+defaults: 2027
 classes:
   box: { architecture: amd64 }
   store: { architecture: amd64, roles: [storage] }

@@ -54,6 +54,7 @@ function declare(monitoring: object = {}): void {
   const alerts = { telegram: { chat: 7, api }, heartbeat: `${api}/hook/beat` };
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: {
       box: { architecture: "amd64", roles: ["control-plane", "worker"] },
       monitor: { architecture: "amd64", roles: ["monitoring"] },

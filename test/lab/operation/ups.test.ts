@@ -38,6 +38,7 @@ function declare(ups: object): void {
   ]);
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: Object.fromEntries(classes) as object,
     hosts: {
       one: { class: "one", ...at(11) },

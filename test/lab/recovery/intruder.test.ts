@@ -4,7 +4,7 @@
  */
 import { existsSync, rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { defaultFlags } from "../../../inventory/default-flags";
+import { formerFlags } from "../support/released";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { quote } from "../../../provider/shell-file";
 import { writeFiles } from "../../support/contexts";
@@ -85,27 +85,17 @@ test("its backup recovers, after a consent that --yes does not give", long, asyn
   ).toContain("No changes.");
 });
 
-test("the site is taken over, and told what stays open", long, async () => {
+test("the site is taken over by the steps of the changelog", long, async () => {
   await site.install(".");
   const pods = await site.kubectl("get pods -A -o name");
-  expect(await croft("up --yes")).toContain("releases.open is not isolated");
+  site.edit({ ...formerFlags, defaults: 2027, "releases.open.namespace": "default" });
+  await croft("up --yes");
   expect([await site.rows(all), await site.kubectl("get pods -A -o name")]).toEqual([
     each(all, "one"),
     pods,
   ]);
-  expect(await site.expectEmptyPreview()).toContain("releases.open is not isolated");
+  await site.expectEmptyPreview();
   expect(await croft("check")).toContain("its path /srv/media/in/new is inside /srv/media");
-});
-
-test("`defaults` in place of the flags that it has written changes nothing", async () => {
-  const flags = defaultFlags.map(({ field }) => [field, undefined] as const);
-  site.edit({
-    ...Object.fromEntries(flags),
-    "kubernetes.kubeletConfig": undefined,
-    defaults: 2027,
-  });
-  expect(site.user.read("datacentre/stacks/home.yaml")).not.toMatch(/: true|from: home/);
-  expect(await site.expectEmptyPreview()).toContain("No changes.");
 });
 
 test.each([
@@ -184,7 +174,7 @@ test("a host's backup leaves out a folder behind a link, and says so", async () 
 
 test("without the right passphrase, the state is saved and fetched with a warning", async () => {
   expect(await site.user.type("npx croft backup state", [unlock[0], "wrong"])).toMatch(
-    /passphrase is wrong[^]*is in the backups/,
+    /passphrase is missing, wrong or empty[^]*is in the backups/,
   );
   expect(
     await site.user.type("npx croft backup state </dev/null; npx croft restore state </dev/null"),

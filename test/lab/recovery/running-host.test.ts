@@ -1,5 +1,5 @@
 /**
- * The main machine of the site that `init` writes is replaced again and again, mostly while it runs. Croft 0.4.0 sets the site up.
+ * The main machine of the site that `init` writes is replaced again and again, mostly while it runs. Croft 0.5.0 sets the site up.
  * Each test continues where the one before has ended. Not proved here: real disks, for which there are bind mounts.
  */
 import { randomBytes } from "node:crypto";
@@ -71,12 +71,11 @@ const trust = (machine: string) =>
   site.user.type(`ssh-keyscan ${addressOf(machine)} >>~/.ssh/known_hosts`);
 const all = ["wiki", "photos", "diary", "papers", "toy"];
 
-test("Croft 0.4.0 sets the site up", long, async () => {
-  const released = releasedProject("fe6342c7", stack);
+test("Croft 0.5.0 sets the site up", long, async () => {
+  const released = releasedProject("a988eb91", stack);
   await site.install(released);
   rmSync(released, { recursive: true });
-  // That version does not ask for a domain.
-  await site.init(["nuc", "nas"], "", []);
+  await site.init(["nuc", "nas"]);
   await onMain("mkdir /etc/db; echo mine >/etc/db/setting");
   for (const machine of ["nuc", "b"]) await addDisk(machine, "/mnt/photos");
   writeFiles(site.user.path("datacentre/toy"), toyFiles("first"));

@@ -15,7 +15,7 @@ import { ensureWorkstation } from "../../../lab/toolchain/workstation";
 import { withBrowser } from "../support/browser";
 import { suiteTest } from "../support/gate";
 import { type Answer, asInstalled, NewUser, password } from "../support/new-user";
-import { addressIn, inventoryOf, kubernetesOfInit as kubernetes } from "../support/own-site";
+import { addressIn, inventoryOf, kubernetes as kubernetes } from "../support/own-site";
 import { LabSite } from "../support/site";
 import { inTerminal } from "../support/terminal";
 

@@ -16,6 +16,7 @@ const stack = "smallest";
 const address = addressIn(stack, 11);
 const inventory = {
   site: stack,
+  defaults: 2027,
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
   hosts: { solo: { class: "box", address, mesh: "10.66.0.11" } },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },

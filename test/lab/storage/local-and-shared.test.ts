@@ -27,6 +27,7 @@ function declare(database: "local" | "shared"): void {
   const disks = ["/dev/disk/by-id/croft-one-disk0"];
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker", "storage"] } },
     hosts: { one: { class: "box", address, mesh: "10.66.0.11", disks } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },

@@ -22,6 +22,7 @@ const declare = (more: object = {}) =>
     stack,
     stringify({
       site: stack,
+      defaults: 2027,
       classes: {
         tower: { architecture: "amd64", roles: ["storage"] },
         vps: { architecture: "amd64", roles: [], facing: "internet" },

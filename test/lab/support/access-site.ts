@@ -40,6 +40,7 @@ export function declare(changes: Changes = {}): void {
   const box = (...roles: string[]) => ({ architecture: "amd64", roles });
   const inventory = {
     site: stack,
+    defaults: 2027,
     domain: "home.test",
     classes: { box: box(), node: box("control-plane", "worker"), vps: box("load-balancer") },
     hosts: {

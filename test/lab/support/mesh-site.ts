@@ -88,6 +88,7 @@ export function meshInventory({ kind, prefer }: MeshConfig): string {
   );
   return [
     `site: ${stack}`,
+    "defaults: 2027",
     "classes:",
     "  box: { architecture: amd64 }",
     "hosts:",

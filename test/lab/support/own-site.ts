@@ -14,10 +14,7 @@ export const addressesIn = (stack: string, last: number) => ({
 });
 
 /** The section for a cluster with the versions that every lab has. */
-export const kubernetes = { version: "v1.36.8", containerd: "2.3.9" };
-
-/** The same for a lab that only provides the machines and the mirror for what `init` writes. */
-export const kubernetesOfInit = { ...kubernetes, networkPolicies: true };
+export const kubernetes = { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 };
 
 /**
  * An inventory with a mesh and these hosts, whose addresses end in 11, 12 and so on. Each storage host has one disk.
@@ -34,6 +31,7 @@ export function inventoryOf(
   });
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: { box: { architecture: "amd64" } },
     hosts: Object.fromEntries(hosts),
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },

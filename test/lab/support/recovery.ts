@@ -9,7 +9,7 @@ import { cephMountPoint } from "../../../commands/init/files";
 import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
 import { Machines } from "./machines";
 import { type Answer, asInstalled, NewUser, password } from "./new-user";
-import { addressIn, inventoryOf, kubernetesOfInit as kubernetes } from "./own-site";
+import { addressIn, inventoryOf, kubernetes as kubernetes } from "./own-site";
 import { LabSite } from "./site";
 import { askForRows } from "./rows";
 

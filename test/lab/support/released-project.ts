@@ -18,8 +18,17 @@ export function releasedProject(commit: string, stack: string): string {
   const project = mkdtempSync(join(tmpdir(), "croft-released-"));
   const build = `git archive ${commit} | tar -xC "$0" && cd "$0" && npm ci --ignore-scripts && npm run prepare`;
   execFileSync("bash", ["-o", "pipefail", "-c", build, project]);
-  cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
+  copyInventory(project, stack);
   return project;
+}
+
+/** Versions before 0.5.0 do not know `defaults`. */
+export function copyInventory(project: string, stack: string): void {
+  const inventory = readFileSync(`stacks/${stack}.yaml`, "utf8");
+  const schema = readFileSync(join(project, "stacks/schema.json"), "utf8");
+  const knowsDefaults = schema.includes('"defaults":');
+  const text = knowsDefaults ? inventory : inventory.replace(/^defaults: .*\n/m, "");
+  writeFileSync(join(project, `stacks/${stack}.yaml`), text);
 }
 
 /** Bare hosts for that project. The released versions do not know the field by which the lab marks an overlay as a twin's. */

@@ -11,6 +11,13 @@ const disposable = [
   "pulumi:providers:kubernetes",
 ];
 
+/** The edits that remove the fields that the changelog says to delete. */
+export const formerFlags = Object.fromEntries(
+  ["web.chartIngresses", "web.chartLogins", "volumes.colocate", "backups.allReleases"].map(
+    (path) => [path, undefined],
+  ),
+);
+
 export function expectNothingLost(steps: readonly Step[]): void {
   const isLoss = ({ op, kind }: Step) =>
     op !== "create" && op !== "update" && !disposable.includes(kind);

@@ -37,7 +37,7 @@ http.server.ThreadingHTTPServer(("", 3000), Toy).serve_forever()
 export function toyInventory(stack: string, sections: object, withWorker = false): string {
   const roles = { one: ["control-plane", "worker"], ...(withWorker && { two: ["worker"] }) };
   return inventoryOf(stack, roles, {
-    kubernetes: { ...kubernetes, parallelReleases: 2 },
+    kubernetes,
     web: { domain: "home.internal", certificates: "own" },
     ...sections,
   });

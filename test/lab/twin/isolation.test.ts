@@ -9,9 +9,11 @@ import { stringify } from "yaml";
 import { removeFirewall } from "../../../lab/twin/firewall";
 import { twinNetwork } from "../../../lab/twin/plan";
 import { hostKey } from "../../support/stacks";
+import { connections } from "../support/connections";
 import { counter } from "../support/images";
 import { OutsideWorld } from "../support/outside-world";
 import { addressIn, kubernetes } from "../support/own-site";
+import { serving } from "../support/policy-site";
 import { LabSite } from "../support/site";
 
 const stack = "isolated";
@@ -29,6 +31,7 @@ const real = {
 };
 const inventory = {
   site: stack,
+  defaults: 2027,
   classes: { box: { architecture: "amd64" } },
   hosts: {
     one: {
@@ -68,7 +71,11 @@ const inventory = {
     releases: { counter: {} },
   },
   ups: { server: `ups@${real.nas}` },
-  releases: { counter: { ...counter, page: { name: "counter", port: 8080 } } },
+  releases: {
+    counter: { ...counter, page: { name: "counter", port: 8080 } },
+    sync: serving("one", 8080),
+    hub: { ...serving("one", 8099), network: "host", user: 1000 },
+  },
 };
 
 const world = new OutsideWorld();
@@ -127,6 +134,18 @@ test("the application is served and backed up, and no real server is contacted",
   expect(await site.on("one", "ls /croft-twin/backups")).toBe("one\ntwo\n");
   expect(await site.preview()).toEqual([]);
   expect(world.connections).toEqual([]);
+});
+
+test("pods reach the internet only if the lab is told so, also from a node's network", async () => {
+  const targets = { internet: `${real.internet}:443`, resolver: `${real.resolver}:53` };
+  const tried = () =>
+    Promise.all(["sync", "hub"].map((release) => connections(site, release, targets)));
+  const offline = { internet: expect.not.stringMatching(/^open$/), resolver: "open" };
+  expect(await tried()).toEqual([offline, offline]);
+
+  await site.in(process.cwd(), { CROFT_LAB_PODS_ONLINE: "true" }).lab("hosts");
+  const online = { internet: "open", resolver: "open" };
+  expect(await tried()).toEqual([online, online]);
 });
 
 test("hosts reach their resolvers and package sources, but not the real site", async () => {

@@ -53,6 +53,7 @@ function declare(image: string): void {
   };
   const text = stringify({
     site: stack,
+    defaults: 2027,
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
     hosts: { solo: { class: "box", address: node, mesh: "10.66.0.11" } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },

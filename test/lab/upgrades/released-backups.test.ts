@@ -19,7 +19,7 @@ beforeAll(async () => {
   const sections = {
     kubernetes,
     backups: {
-      ...{ to: "one:/srv/backups", folders: ["/etc/ssh"], allReleases: true },
+      ...{ to: "one:/srv/backups", folders: ["/etc/ssh"] },
       releases: { papers: { volumes: { "/srv/papers": "stopped" } } },
     },
     releases: {

@@ -2,15 +2,13 @@
  * Croft 0.2.0 upgrades a release and leaves it stopped. This version takes the site over, and rolls back to the backup of that
  * upgrade. The test creates a twin of one node, and removes it. upgrades/moving-databases takes over a site with Ceph.
  */
-import { cpSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { releasesScriptPath, resumeUnit } from "../../../components/backups/live/places";
 import { bookOn } from "../support/book";
 import { inventoryOf, kubernetes } from "../support/own-site";
 import { takeOver } from "../support/released";
-import { releasedProject, releasedSite } from "../support/released-project";
-import { eventually, LabSite } from "../support/site";
+import { copyInventory, releasedProject, releasedSite } from "../support/released-project";
+import { LabSite } from "../support/site";
 import { newImage, oldImage, versionedBook } from "../support/versioned-book";
 
 const stack = "former";
@@ -33,7 +31,7 @@ beforeAll(async () => {
   await site.up();
   await rows("before the upgrade");
   declare(newImage);
-  cpSync(`stacks/${stack}.yaml`, join(project, `stacks/${stack}.yaml`));
+  copyInventory(project, stack);
   await site.up();
   await rows("after the upgrade");
 }, long.timeout);
@@ -42,13 +40,7 @@ afterAll(async () => {
   rmSync(project, { recursive: true });
 });
 
-test("the first `pulumi up` starts a release whose backup by 0.2.0 has died", long, async () => {
-  await site.on("one", `systemd-run -q --collect -u dying sh ${releasesScriptPath} book`);
-  const isStopped = async () =>
-    (await kubectl("get deployment db -o jsonpath={.spec.replicas}")) === "0" || undefined;
-  await eventually("the stop", 300, isStopped);
-  await site.on("one", `systemctl stop ${resumeUnit}; systemctl kill -s KILL dying; true`);
-
+test("the site is taken over with its rows", long, async () => {
   await takeOver(site, project);
   expect(await rows()).toEqual(["before the upgrade", "after the upgrade"]);
   expect(await site.preview()).toEqual([]);

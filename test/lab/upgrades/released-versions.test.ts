@@ -15,11 +15,13 @@ import { eventually, LabSite } from "../support/site";
 
 const stack = "released";
 const at = (n: number) => addressesIn(stack, n);
+const declare = (inventory: object) =>
+  LabSite.declare(stack, stringify(inventory, { aliasDuplicateObjects: false }));
 const long = { timeout: 3_600_000 };
 
 const chart = { namespace: "visits", chart: "charts/visits", values: { replicas: 1 } };
 const visits = { ...chart, page: { name: "visits", service: "visits", port: 80 } };
-// With O_DIRECT, the old version's backup would be corrupt, as docs/upgrading.md says.
+// With O_DIRECT, the old version's backup would be corrupt, as CHANGELOG.md says.
 const { db } = guestbook.programs;
 const buffered = { ...db, command: [...db.command, "--innodb-data-file-buffering=ON"] };
 const expose = { port: 8000, service: "guestbook", servicePort: 8080 };
@@ -54,6 +56,7 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
   const hasDatabase = "releases" in sections && "book" in sections.releases;
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: {
       gate: {
         architecture: "amd64",
@@ -99,8 +102,11 @@ describe.each(released)("a site of $commit", long, ({ commit, ceph, sections }) 
     );
 
   beforeAll(async () => {
-    LabSite.declare(stack, stringify(inventory, { aliasDuplicateObjects: false }));
+    declare(inventory);
     project = releasedProject(commit, stack);
+    // The steps of the changelog. The lab reads this inventory, and the old version has its copy.
+    const required = { containerd: "2.2.0", parallelReleases: 2 };
+    declare({ ...inventory, kubernetes: { ...required, ...sections.kubernetes } });
     site = await releasedSite(project, stack);
     await site.up();
   }, long.timeout);

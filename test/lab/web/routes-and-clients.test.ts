@@ -38,6 +38,7 @@ const shop = (page: object) => ({ ...app("the-shop", "/data", page), tmpfs: { "/
 function declare(releases: object = {}): void {
   const inventory = {
     site: stack,
+    defaults: 2027,
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
     hosts: { solo: { class: "box", address: node, mesh: "10.66.0.11" } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },

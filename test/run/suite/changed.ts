@@ -11,7 +11,8 @@ const backups = `backups/backup-copy backups/hosts backups/bad-days backups/data
   backups/paused-backups backups/paused-on-cephfs storage/data-rules`;
 const migrations = "applications/compose-migration applications/docker-migration";
 const takeovers = `upgrades/moving-databases upgrades/released-builds upgrades/released-rollback
-  upgrades/released-versions upgrades/released-backups`;
+  upgrades/released-versions upgrades/released-backups upgrades/released-init-site
+  upgrades/released-plain-site`;
 const recovery = `recovery/recovery recovery/lost-only-host recovery/lost-control-plane
   recovery/running-host recovery/intruder recovery/storage-hosts recovery/lost-ceph`;
 const power = "operation/power-off-on operation/stopped-host";
@@ -75,7 +76,9 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     network/mesh-relay`,
   "components/metrics-server": "operation/monitoring",
   "components/monitoring": "operation/alerts operation/logs-and-metrics operation/monitoring",
-  "components/network-policies": "network/isolation kernel/network-policies preview/plain-previews",
+  "components/migrations": takeovers,
+  "components/network-policies": `network/isolation kernel/network-policies preview/plain-previews
+    upgrades/released-init-site upgrades/released-plain-site`,
   "components/nfs": "kernel/nas kernel/nfs kernel/nfs-volumes",
   "components/partial-runs": "applications/failures",
   "components/ports": "network/ports",

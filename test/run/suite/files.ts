@@ -57,6 +57,7 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
       network/isolation network/mesh-migration operation/logs-and-metrics preview/killed-releases
       preview/plain-previews storage/data-guards storage/data-rules
       storage/local-volumes twin/isolation upgrades/application-upgrades upgrades/postgres-upgrade
+      upgrades/released-init-site upgrades/released-plain-site
       web/access web/foreign-ingress`,
     bare: `applications/compose-migration applications/docker-migration
       applications/parallel-releases applications/slow-images backups/backup-copy

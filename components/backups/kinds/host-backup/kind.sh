@@ -41,8 +41,8 @@ apply_backup() {
   else
     case $output in
       *"already exists"*) ;;
-      *"Permission denied"*)
-        printf '%s\n%s\n' "the server refuses this host's key; add it to the authorized_keys there:" "$(ssh-keygen -y -f "$SSH_KEY")" >&2
+      *"Permission denied"* | *"Repository path not allowed"*)
+        printf '%s\n%s\n' "the server refuses this host's key; make this its line in the authorized_keys there:" "$(print_key_line)" >&2
         exit 1 ;;
       *) fail_with_output ;;
     esac
@@ -54,6 +54,10 @@ apply_backup() {
   fi
   put 0600 "$PASSPHRASE_FILE" <"$work/.passphrase"
   printf '%s' "$repository" | put 0600 "$HOME/repository"
+}
+
+print_key_line() {
+  [ ! -f "$SSH_KEY" ] || printf '%s\n' "${restriction:+$restriction }$(ssh-keygen -y -f "$SSH_KEY")"
 }
 
 # Sets `$output`. A reinstalled host must get its passphrase even if the disk takes no lock any more.

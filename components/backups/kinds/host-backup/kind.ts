@@ -29,6 +29,7 @@ const READ = script("read_backup");
 const APPLY = script("apply_backup");
 const DISCARD = script("discard_files_cache");
 const CHECK_REPOSITORY = script("check_repository");
+const PRINT_KEY_LINE = script("print_key_line");
 const RESERVE = script("ensure_reserve");
 
 /** Also removes the metric, which would go stale and fire an alert. */
@@ -45,10 +46,11 @@ export const kind: Kind<HostBackupInputs> = {
     keeper: "silent",
     server: "update",
     reserve: "update",
+    keyOptions: "update",
     passphrase: "update",
     cacheVersion: "update",
   },
-  optional: ["server", "reserve"],
+  optional: ["server", "reserve", "keyOptions"],
 
   check: ({ passphrase }) =>
     passphrase === "" || passphrase.includes("\n")
@@ -94,7 +96,10 @@ export const kind: Kind<HostBackupInputs> = {
 
   refuse: diskFaults,
 
-  warn: historyWarnings,
+  warn: async (reader, declared, live) => [
+    ...(await historyWarnings(reader, declared, live)),
+    ...(await keyWarnings(reader, declared, live)),
+  ],
 
   async create(session, inputs) {
     await apply(session, inputs);
@@ -149,6 +154,22 @@ async function historyWarnings(
   ];
 }
 
+/** Croft cannot write to an external server's authorized_keys, so it says when a line there has to change. */
+async function keyWarnings(
+  reader: Reader,
+  { access, keyOptions }: HostBackupInputs,
+  live?: HostBackupInputs,
+): Promise<string[]> {
+  if (live === undefined || keyOptions === undefined || live.keyOptions === keyOptions) return [];
+  const script = { text: PRINT_KEY_LINE, vars: { restriction: keyOptions } };
+  const line = (await reader.probe(access, script)).stdout.trim();
+  return line === ""
+    ? []
+    : [
+        `${access.host}: replace its line in the backup server's authorized_keys by this one:\n${line}`,
+      ];
+}
+
 /** A repository that is busy or full must not keep the releases from being applied. The next preview shows this step again. */
 async function keepReserve(
   session: Session,
@@ -164,11 +185,11 @@ async function keepReserve(
 
 async function apply(
   session: Session,
-  { access, repository, passphrase }: HostBackupInputs,
+  { access, repository, passphrase, keyOptions = "" }: HostBackupInputs,
 ): Promise<void> {
   await session.run(
     access,
-    { text: APPLY, vars: { repository, passphrase } },
+    { text: APPLY, vars: { repository, passphrase, restriction: keyOptions } },
     { timeoutSeconds: 300 + 2 * LOCK_WAIT_SECONDS },
   );
 }

@@ -11,6 +11,8 @@ export interface HostBackupInputs {
   readonly server?: string;
   /** Whether Borg leaves some of the disk free, which it needs to delete backups. @default absent: the server is external */
   readonly reserve?: boolean;
+  /** What precedes the host's key in the authorized_keys of an external server. @default absent: the owner writes no such line */
+  readonly keyOptions?: string;
   /** Encrypts the backups. Wrap it in `pulumi.secret`. */
   readonly passphrase: string;
   /** Borg's files cache is discarded when this changes, so that the next backup reads every file again. 0 without the CephFS. */

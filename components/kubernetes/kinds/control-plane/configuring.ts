@@ -48,7 +48,7 @@ const encrypts = ({ configuration }: ControlPlaneInputs) =>
   configuration.includes(encryptionFiles.encrypting);
 
 /**
- * Why this control plane may not begin to encrypt Secrets: another one could not read them. Croft up to 0.2.0 gave them no key.
+ * Why this control plane may not begin to encrypt Secrets: another one could not read them. One that an old state describes may have no key.
  * @param live absent for a new control plane
  */
 export async function encryptionFaults(
@@ -67,6 +67,6 @@ export async function encryptionFaults(
   if (names.length === 0) return [];
   return [
     `${names.join(" and ")} may be unable to decrypt Secrets; run \`npx croft up\` with \`kubernetes.hardened: false\` while all ` +
-      "control planes are on, and then write `true` again",
+      "control planes are on, and then remove that line",
   ];
 }

@@ -6,7 +6,7 @@ import { firstThenOthers, SilentError } from "../../../../provider/silence";
 import { rows } from "../../../../provider/text";
 import { readyControlPlane } from "../../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../../kubernetes/live/shell";
-import { openingsOf } from "../../plan";
+import { closingsOf, openingsOf } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 import {
   differences,
@@ -47,6 +47,13 @@ export const kind: Kind<EntrancesInputs> = {
     const verb = { create: "open", update: "update", delete: "close" }[op];
     const before = openingsOf(live?.entrances ?? {});
     const opened = openingsOf(entrances).filter((opening) => !before.includes(opening));
+    const [wereClosed, areClosed] = [
+      closingsOf(live?.entrances ?? entrances),
+      closingsOf(entrances),
+    ];
+    const closed = areClosed.filter((port) => !wereClosed.includes(port));
+    const isAtAddress = Object.values(entrances).some((plan) => "address" in plan);
+    if (isAtAddress) opened.push(...wereClosed.filter((port) => !areClosed.includes(port)));
     const onlyFollows = op === "update" && paths.every((path) => path === "follows");
     return [
       {
@@ -56,6 +63,11 @@ export const kind: Kind<EntrancesInputs> = {
         isMinor: opened.length > 0 || onlyFollows,
       },
       ...opened.map((object) => ({ subject, verb: "open", object, effect: "exposes" as const })),
+      ...closed.map((port) => ({
+        subject,
+        verb: "close",
+        object: `${port}, which leads around the login`,
+      })),
     ];
   },
 

@@ -86,7 +86,7 @@ function portObstacles({ release, entrances }: Declared, live: readonly Service[
     if (source.spec.selector === undefined || source.spec.ports === undefined)
       return [`${it} has no selector or no ports; name one that leads to pods`];
     if ("address" in planned)
-      return source.spec.ports.flatMap(({ protocol, port }) => {
+      return portsOf(planned, source).flatMap(({ protocol, port }) => {
         const key = `${protocol} port ${port}`;
         const other = users.get(key);
         users.set(key, service);
@@ -140,7 +140,10 @@ export function renderServices({ release, entrances }: Declared, live: readonly 
 }
 
 function portsOf(planned: ServicePlan, source: Service): readonly ServicePort[] {
-  if ("address" in planned) return source.spec.ports!;
+  if ("address" in planned)
+    return source.spec.ports!.filter(
+      ({ protocol, port }) => protocol !== "TCP" || !planned.except?.includes(port),
+    );
   return Object.entries(planned.ports).map(([port, inner]) => ({
     ...tcpPorts(source).find((it) => it.port === inner)!,
     port: Number(port),

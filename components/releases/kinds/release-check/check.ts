@@ -7,8 +7,9 @@ import { finishUpgrade } from "../../upgrade/finish";
 import { rollbackAdvice } from "../../upgrade/inputs";
 import { readRecord } from "../../upgrade/record";
 import type { NewPods } from "../../upgrade/web-apps";
+import { repeatsDeployed } from "../../../migrations/release-check";
 import { awaitReady, NotReadyError } from "./await-ready";
-import { hasPassed, markPassed, repeatsDeployed } from "./passed";
+import { hasPassed, markPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
 
 /**
@@ -21,7 +22,7 @@ export async function checkRelease(
   inputs: ReleaseCheckInputs,
   isFirst: boolean,
 ): Promise<void> {
-  const { release, namespace, kubeconfig, timeoutSeconds } = inputs;
+  const { release, namespace, kubeconfig } = inputs;
   const [record, [newest]] = await withApi(kubeconfig, (api) =>
     Promise.all([
       readRecord(getFrom(api), inputs),
@@ -33,8 +34,7 @@ export async function checkRelease(
     await checkEdit(session, inputs, await awaitPods(session, inputs, isFirst));
   else await finishUpgrade(session, inputs, undefined, () => awaitUpgraded(session, inputs));
   // Last, since the state keeps the former inputs of a failed check, and so would not tell that an undone edit needs one.
-  if (timeoutSeconds !== false && newest !== undefined)
-    await withApi(kubeconfig, (api) => markPassed(api, newest));
+  if (newest !== undefined) await withApi(kubeconfig, (api) => markPassed(api, newest));
 }
 
 async function awaitPods(
@@ -44,7 +44,6 @@ async function awaitPods(
 ): Promise<NewPods> {
   const { kubeconfig, timeoutSeconds } = inputs;
   if (timeoutSeconds === false) return {};
-  // A site of an older Croft may have a release that has stopped working since. That has never failed a run.
   if (isFirst && (await withApi(kubeconfig, (api) => repeatsDeployed(api, inputs)))) return {};
   return byService(await awaitReady(session, inputs, timeoutSeconds));
 }

@@ -3,6 +3,7 @@ import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-record
 import { asActivity, awaitOtherReleases } from "../../install/activity";
 import { withApi } from "../../live/with-api";
 import { readRecord } from "../../upgrade/record";
+import { hasRevision, isDigest } from "../../../migrations/release-check";
 import { checkRelease } from "./check";
 import { hasPassed, revisionName } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
@@ -34,27 +35,25 @@ export const kind: Kind<ReleaseCheckInputs> = {
 
   async read(_reader, declared) {
     const { release, namespace, timeoutSeconds } = declared;
-    const fromImages = Boolean(timeoutSeconds);
+    const isMarked = !hasRevision(declared) || !isDigest(declared.revision);
     // Helm may be about to install it again with the same inputs, as on a cluster that was created again.
-    const unknown = fromImages && "unknown";
+    const unknown = Boolean(timeoutSeconds) && "unknown";
     const found = await withApi(declared.kubeconfig, async (api): Promise<Found> => {
       const [record, [newest]] = await Promise.all([
         readRecord(getFrom(api), declared),
-        fromImages ? listRevisions(getFrom(api), namespace, release) : [],
+        isMarked ? listRevisions(getFrom(api), namespace, release) : [],
       ]);
       if (newest === undefined) return { unfinished: record !== undefined || unknown };
       return {
         unfinished: record !== undefined || !hasPassed(newest),
-        // `update` recognises the state of an older Croft by its absence.
-        ...("revision" in declared && { revision: revisionName(namespace, newest.revision) }),
+        ...(hasRevision(declared) && { revision: revisionName(namespace, newest.revision) }),
       };
     }).catch((): Found => ({ unfinished: unknown }));
     return { inputs: { ...declared, ...found } };
   },
 
   create: (session, inputs) => check(session, inputs, true),
-  // The state of an older Croft has no `revision`.
-  update: (session, olds, news) => check(session, news, !("revision" in olds)),
+  update: (session, olds, news) => check(session, news, !hasRevision(olds)),
   delete: () => Promise.resolve(),
 };
 

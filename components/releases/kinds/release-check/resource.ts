@@ -8,10 +8,7 @@ export interface ReleaseCheckInputs {
   readonly namespace: string;
   /** An administrator's; secret. */
   readonly kubeconfig: string;
-  /**
-   * For a release from images, the `revisionName` that Helm has left, since its pods are checked whatever has made Helm run. A read
-   * has the newest one. For a chart, a digest of its values, since only an edit is checked; secret if they have secrets.
-   */
+  /** The `revisionName` that Helm has left, since the release is checked whatever has made Helm run. A read has the newest one. */
   readonly revision: string;
   /** How long to wait for the pods; false for a chart, since Helm has waited. */
   readonly timeoutSeconds: number | false;
@@ -26,8 +23,7 @@ export interface ReleaseCheckInputs {
 
 /**
  * What follows Helm. It waits for the pods of a release from images, starts what is still stopped since the backup, and fails if a
- * web app that answered before does not answer now. Every later run repeats it until the pods have been ready, and after an upgrade
- * until the web apps answer. Delete does nothing.
+ * web app gives a server error or no answer. Every later run repeats it until it has passed. Delete does nothing.
  */
 export class ReleaseCheck extends kindResource<ReleaseCheckInputs, "unfinished">(
   "croft:releases:ReleaseCheck",

@@ -1,6 +1,7 @@
 import type { Kind, Reader, Session } from "../../../../provider/kind";
 import { shellScripts } from "../../../../provider/shell-file";
 import { drainRefusals } from "../../../kubernetes/live/pods/unkept";
+import { defaultNamespaceRefusals } from "../../../migrations/default-namespace";
 import { sharedStorage } from "../../../volumes/live/folders";
 import { directoryOn, parseLocation } from "../../../volumes/live/local-disk";
 import { recordGenerated, seedRefusals } from "../../data/generated";
@@ -33,6 +34,7 @@ export const kind: Kind<ReleaseDataInputs> = {
     stack: "silent",
     sizes: "silent",
     namespaces: "silent",
+    impliedNamespaces: "update",
     abandoned: "silent",
     directory: "silent",
     volumeHosts: "silent",
@@ -40,7 +42,15 @@ export const kind: Kind<ReleaseDataInputs> = {
   },
   onlyChecks: true,
   id: () => "releases",
-  internal: ["volumes", "mounts", "secrets", "generated", "awaited", "localHosts"],
+  internal: [
+    "volumes",
+    "mounts",
+    "secrets",
+    "generated",
+    "awaited",
+    "localHosts",
+    "impliedNamespaces",
+  ],
   describe: describeData,
 
   read: async (reader, declared) => ({
@@ -49,6 +59,8 @@ export const kind: Kind<ReleaseDataInputs> = {
   }),
 
   async refuse(reader, declared, live) {
+    const misplaced = await defaultNamespaceRefusals(reader, declared, live?.namespaces);
+    if (misplaced.length > 0) return misplaced;
     const ofOthers = otherReleaseRefusals(declared, live);
     if (ofOthers.length > 0) return ofOthers;
     const ofVolumes = await dataRefusals(reader, declared, live);

@@ -1,6 +1,7 @@
 import type { HostAccess } from "../../../../provider/access";
 import { kindResource } from "../../../../provider/resource";
 import type { AcceptedLoss } from "../../../kubernetes/live/pods/unkept";
+import type { ImpliedNamespaces } from "../../../migrations/default-namespace";
 import type { AwaitedFolder } from "../../data/host-folders";
 import type { DataVolumes, SecretDigests } from "../../data/mounts";
 
@@ -18,6 +19,7 @@ export interface ReleaseDataInputs {
   readonly sizes: Readonly<Record<string, string>>;
   /** The namespace of each release, in which its running containers are found. */
   readonly namespaces: Readonly<Record<string, string>>;
+  readonly impliedNamespaces: ImpliedNamespaces;
   /** Claims and paths whose data may be left behind, and containers, as "RELEASE/CONTAINER", whose files a new volume may hide. */
   readonly abandoned: readonly string[];
   /** The directory of all claims but the local ones, and the hosts that have it. */

@@ -7,6 +7,7 @@ import {
   isLive,
   type Lease,
   leaseLabel,
+  leasesPath,
   leasePath,
   operationOf,
   refuseIfRunsPulumi,
@@ -20,7 +21,7 @@ type Api = Pick<KubernetesApi, "request">;
  */
 export async function foreignLease(api: Api, release: string): Promise<Lease | undefined> {
   const selector = encodeURIComponent(`${leaseLabel}=${release}`);
-  const path = `/apis/coordination.k8s.io/v1/leases?labelSelector=${selector}`;
+  const path = `${leasesPath}?labelSelector=${selector}`;
   const list = await api.request<{ readonly items?: readonly Lease[] }>({ method: "GET", path });
   return list?.items?.find(
     (one) =>

@@ -3,15 +3,18 @@ import type { Kind, Live, Properties, Reader, Session } from "../../../../provid
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import {
   getFrom,
+  listRevisions,
   type Revision,
   type StoredRelease,
 } from "../../../kubernetes/live/api/helm-records";
 import { describeOperation, type Lease } from "../../../lifecycle/lease";
+import { defaultNamespaceRefusal } from "../../../migrations/default-namespace";
 import { asActivity } from "../../install/activity";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
 import { missingPaths } from "../../live/missing-paths";
 import { repairedWorkloads, unkeptRefusals } from "../../live/unkept-data";
+import { withApi } from "../../live/with-api";
 import { beginUpgrade } from "../../upgrade/begin";
 import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
@@ -74,6 +77,8 @@ export const kind: Kind<ReleaseObjectsInputs> = {
   },
 
   async refuse(reader, { chart, ...declared }, live) {
+    if (live?.namespace !== declared.namespace && (await isLeftInDefault({ ...declared, chart })))
+      return [defaultNamespaceRefusal(declared.release, "is installed")];
     const adoption =
       live === undefined ? await refusalsIfInstalled(reader, { ...declared, chart }) : [];
     if (adoption.length > 0) return adoption;
@@ -109,6 +114,15 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 
   async delete() {},
 };
+
+/** The state may lack such a chart. A cluster that does not answer yet has none. */
+async function isLeftInDefault(declared: ReleaseObjectsInputs): Promise<boolean> {
+  const { release, namespace, kubeconfig, upgrade } = declared;
+  if (!upgrade.hasImpliedNamespace || namespace === "default" || containsUnknown(kubeconfig))
+    return false;
+  const revisions = withApi(kubeconfig, (api) => listRevisions(getFrom(api), "default", release));
+  return (await revisions.catch(() => [])).length > 0;
+}
 
 /** The nodes are asked first, since they mostly have nothing of a new release. */
 async function refusalsIfInstalled(

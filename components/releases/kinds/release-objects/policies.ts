@@ -16,6 +16,6 @@ export async function policyWarnings(
   if ((await api.request({ method: "GET", path })) !== undefined) return [];
   return [
     `releases.${release}: flannel enforces no NetworkPolicy, so the chart's (${names.join(", ")}) will block no traffic; ` +
-      "add `networkPolicies: true` to `kubernetes`, or protect its pods with passwords and disable the policy in `values`",
+      "remove `networkPolicies: false` from `kubernetes`, or protect its pods with passwords and disable the policy in `values`",
   ];
 }

@@ -56,7 +56,7 @@ export const kind: Kind<CephRemountInputs> = {
     return [
       `${names.join(", ")}: ceph-fuse was started with a cache that can give databases and backups stale data. \`npx croft up\` drains ` +
         `one host at a time and mounts ${declared.mountPoint} again. Afterwards, check your databases and make new backups, as ` +
-        "docs/upgrading.md describes",
+        '"From 0.2.0 or older" in CHANGELOG.md describes',
     ];
   },
 

@@ -29,10 +29,10 @@ const ingress = (host: string | undefined, backend = to("wiki"), annotations = {
 const page = { name: "docs", service: "wiki", port: 80, login: {} };
 const second = "second.example.org";
 
-function examined(object: Released, release: object = { page }, chartLogins = true) {
+function examined(object: Released, release: object = { page }) {
   const web = { domain: "example.org", certificates: "letsencrypt", from: "home", users: ["me"] };
   const objects = [...services, object];
-  const site = siteWith(objects, release, { web: { ...web, chartIngresses: true, chartLogins } });
+  const site = siteWith(objects, release, { web });
   const manifest = objects.map((one) => JSON.stringify(one)).join("\n---\n");
   return {
     middlewares: /middlewares":"(.*?)"/.exec(
@@ -53,14 +53,9 @@ test.each([
   ["a default backend", { ...ingress(""), spec: { defaultBackend: to("wiki") } }],
   ["a named port", ingress(second, to("wiki", { name: "web" }))],
   ["a second Service of the same pods", ingress(second, to("headless"))],
-])("%s gets the login, or a warning names the setting", (_, object) => {
+])("%s gets the login", (_, object) => {
   expect(examined(object)).toMatchObject({ middlewares: "home@file,login@file", faults: "" });
   expect(examined(object).warnings).not.toContain("login");
-  expect(examined(object, { page }, false)).toMatchObject({
-    middlewares: "home@file",
-    faults: "",
-    warnings: expect.stringContaining("add `chartLogins: true` to `web`"),
-  });
 });
 
 test.each([
@@ -94,20 +89,11 @@ test("nginx's authentication is refused until the application has a login", () =
     "add `page: { name: docs, service: wiki, port: 80, login: {} }`",
   );
   expect(examined(object)).toMatchObject({ faults: "", warnings: "" });
-  expect(examined(object, {}, false)).toMatchObject({
-    faults: "",
-    warnings: expect.stringContaining("which Traefik ignores"),
-  });
 });
-
-test("a NodePort behind a login is named", () =>
-  expect(examined(service("open", "wiki", "NodePort")).warnings).toContain(
-    "Service open is open to the home network",
-  ));
 
 test.each(["a.example.org\n# marker", "a.example.org\n", "A.example.org", "a..org", "a.*.org"])(
   "the host %j is refused",
-  (host) => expect(examined(ingress(host), {}, false).faults).toMatch(/^.*is not a DNS name.*$/),
+  (host) => expect(examined(ingress(host), {}).faults).toMatch(/^.*is not a DNS name.*$/),
 );
 
 test("privileged containers and host paths are found", () => {

@@ -29,14 +29,14 @@ const ingress = (host: string, ingressClassName?: string) => ({
     rules: [{ host, http: { paths: ["/api", "/"].map((path) => ({ path, backend })) } }],
   },
 });
-const web = (chartIngresses: boolean) => ({
+const web = {
   dns: {},
-  web: { domain: "example.org", certificates: "letsencrypt", from: "internet", chartIngresses },
-});
+  web: { domain: "example.org", certificates: "letsencrypt", from: "internet", startPage: false },
+};
 const own = ingress("docs.example.org");
 
 test("an Ingress gets a DNS record and a certificate, and is exposed only if its release says so", () => {
-  const site = siteWith([own], {}, web(true));
+  const site = siteWith([own], {}, web);
   expect(planDns(site)!.records).toContainEqual({
     name: "docs.example.org",
     addresses: ["192.0.2.11"],
@@ -47,24 +47,19 @@ test("an Ingress gets a DNS record and a certificate, and is exposed only if its
     {},
     [],
   ]);
-  const open = siteWith([own, ingress("example.net")], { ingressFrom: "internet" }, web(true));
+  const open = siteWith([own, ingress("example.net")], { ingressFrom: "internet" }, web);
   expect(Object.keys(planExposure(open))).toEqual([
     "https://docs.example.org/",
     "https://example.net/",
   ]);
 });
 
-test("without the setting, the plan is as without the Ingress", () =>
-  expect(planWeb(siteWith([own], {}, web(false)))).toEqual(planWeb(siteWith([], {}, web(false)))));
-
 const page = { name: "docs", service: "wiki", port: 80 };
 
 test.each([
-  ["is not served, since its class", own, {}, web(false)],
-  ["admits every client", ingress("docs.example.org", "croft-web"), {}, web(false)],
   ["add a `web` section", own, {}, {}],
-  ["gets no DNS record", ingress("a.b.example.org"), {}, web(true)],
-  ["competes with a public `page`", own, { page }, web(true)],
+  ["gets no DNS record", ingress("a.b.example.org"), {}, web],
+  ["competes with a public `page`", own, { page }, web],
 ])("a warning says that an Ingress %s", (text, object, release, sections) =>
   expect(renderingWarnings(siteWith([object], release, sections), locked())).toEqual([
     expect.stringContaining(text),
@@ -72,11 +67,7 @@ test.each([
 );
 
 test("a private `page` stands for the Ingress of its host", () => {
-  const site = siteWith(
-    [own],
-    { page: { ...page, from: "home" }, ingressFrom: "internet" },
-    web(true),
-  );
+  const site = siteWith([own], { page: { ...page, from: "home" }, ingressFrom: "internet" }, web);
   expect([
     planExposure(site),
     outsideApps(planWeb(site)!),

@@ -53,7 +53,7 @@ test.each([
   [{ values: "a.yaml" }, "chart", "`valuesFiles: [ a.yaml ]`"],
   [{ values: ["a.yaml", "b.yaml"] }, "chart", "`valuesFiles: [ a.yaml, b.yaml ]`"],
   [{ timeout: 600 }, "chart", "write one like 90s or 15m"],
-  [{ ingressFrom: "home" }, "chart", "has no effect without `chartIngresses: true`"],
+  [{ ingressFrom: "home" }, "chart", "has no effect without a `web` section"],
   [{ metrics: { port: 80 } }, "chart", "there is no `monitoring` section"],
   [{ values: { a: 1 } }, "manifests", "plain manifests take no values"],
   [
