@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { stringify } from "yaml";
-import { type Host, type Site, withRole } from "../../inventory/site";
+import { type Host, isNode, type Site } from "../../inventory/site";
 import { shellFile, shellScripts } from "../../provider/shell-file";
 import { confining } from "../lifecycle/confine";
 import {
@@ -104,8 +104,8 @@ const serving = (folders: readonly string[]) =>
 export function renderExternalKeyOptions(site: Site, { host }: HostBackupPlan): string | undefined {
   const { to } = site.backups!;
   if (!("url" in to)) return undefined;
-  // A control plane restores the releases and the cluster from what any other has backed up.
-  const owners = host.roles.includes("control-plane") ? withRole(site, "control-plane") : [host];
+  // A control plane restores the cluster and the local volumes of a lost node. It has root on all nodes anyway.
+  const owners = host.roles.includes("control-plane") ? site.hosts.filter(isNode) : [host];
   const folder = to.url.replace(/^ssh:\/\/[^/]+/, "").replace(/^\/[.~](\/|$)/, "");
   return `restrict,${serving(owners.map(({ name }) => posix.join(folder, name)))}`;
 }

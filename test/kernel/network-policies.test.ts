@@ -46,8 +46,7 @@ function declare(hostKey?: string): void {
     },
     // `from: internet` needs a way in. Only peers would connect to the endpoint.
     mesh: { kind: "wireguard", network: "10.66.0.0/24", endpoint: "home.example.org" },
-    firewall: true,
-    kubernetes: { ...kubernetes, parallelReleases: 8, networkPolicies: true },
+    kubernetes: { ...kubernetes, parallelReleases: 8 },
     web: { domain: "home.internal", certificates: "own", from: "home", forwardAuth },
     releases: policyReleases(hostKey ? "machine" : "solo"),
   };

@@ -35,6 +35,7 @@ export function smallSite(changes: Partial<Site> = {}): Site {
       ...nodes("node1", "node2"),
     ],
     peers: [{ name: "laptop", meshAddress: "10.9.8.200" }],
+    firewall: true,
     mesh: {
       carriers: ["wireguard"],
       network: "10.9.8.0/24",
@@ -48,6 +49,10 @@ export function smallSite(changes: Partial<Site> = {}): Site {
       podNetwork: "10.40.0.0/16",
       serviceNetwork: "10.41.0.0/16",
       parallelReleases: 2,
+      hardened: true,
+      networkPolicies: true,
+      chartPolicies: true,
+      kubeletConfig: { seccompDefault: true },
       corefile: "",
     },
     releases: [

@@ -31,9 +31,9 @@ export function checkEdit(
     );
     throw new Error(
       [
-        `${release} does not work: ${problem}.`,
+        `${release} does not work after this edit: ${problem}.`,
         ...logs,
-        `Correct releases.${release}, and run \`${upCommand(release, upgrade)}\`. If it needs another release first, name that in its \`after\`. ` +
+        `Correct or undo the edit of releases.${release}, and run \`${upCommand(release, upgrade)}\`. If it needs another release first, name that in its \`after\`. ` +
           "If that answer is intended, write `healthcheck: none`.",
       ].join("\n"),
     );

@@ -1,16 +1,15 @@
 /** The lines for an external backup server, with the real sshd and Borg. No provider's own server is asked. */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { homedir } from "node:os";
-import { relative } from "node:path";
+import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { kind } from "../../../components/backups/kinds/host-backup/kind";
 import { planBackups } from "../../../components/backups/plan";
 import { renderExternalKeyOptions } from "../../../components/backups/render";
 import { sshKey } from "../../../components/backups/live/places";
 import { Sshd } from "../../provider/support/sshd";
+import { folderWith } from "../../support/contexts";
 import { needs } from "../../support/prerequisites";
-import { smallSite } from "../../support/site";
+import { host as hostNamed, smallSite } from "../../support/site";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
 needs("borg");
@@ -19,7 +18,8 @@ needs("sshd");
 /** What the plan of a host hands to its HostBackup. */
 function declaredFor(name: string, url: string) {
   const keep = { daily: 1, weekly: 0, monthly: 0 };
-  const site = smallSite({ backups: { to: { url, hostKey: "" }, folders: ["/etc"], keep } });
+  const hosts = [...smallSite().hosts, hostNamed("worker", 30, ["worker"])];
+  const site = smallSite({ hosts, backups: { to: { url, hostKey: "" }, folders: ["/etc"], keep } });
   const plan = planBackups(site).find(({ host }) => host.name === name)!;
   const access = { host: name, address: "192.0.2.1", port: 22, user: "root", hostKey: "" };
   const keyOptions = renderExternalKeyOptions(site, plan)!;
@@ -42,11 +42,13 @@ function hostWith(key: string, commands: Record<string, string> = {}): StandInHo
 
 test.each([
   ["gate1", ["gate1"]],
-  ["node1", ["node1", "node2"]],
+  ["worker", ["worker"]],
+  ["node1", ["node1", "node2", "worker"]],
 ])("the line that %s prints opens only the repositories of %j", async (name, allowed) => {
-  const sshd = await Sshd.start();
-  mkdirSync(`${sshd.folder}/site`);
-  const url = `ssh://root@127.0.0.1:${sshd.port}/./${relative(homedir(), sshd.folder)}/site`;
+  const home = folderWith({ "site/.keep": "" });
+  const accounts = readFileSync("/etc/passwd", "utf8").replace(":/root:", `:${home}:`);
+  const sshd = await Sshd.start({ sees: { "/etc/passwd": accounts } });
+  const url = `ssh://root@127.0.0.1:${sshd.port}/./site`;
   const borg = 'echo "Remote: root@server: Permission denied (publickey)." >&2; exit 2';
   const host = hostWith(readFileSync(`${sshd.folder}/user`, "utf8"), { borg });
   const failure = await kind.create(host, declaredFor(name, url)).then(String, String);
@@ -60,7 +62,7 @@ test.each([
   const env = { ...process.env, BORG_BASE_DIR: sshd.folder, BORG_RSH };
   const canCreate = (owner: string) =>
     spawnSync("borg", ["init", "--encryption", "none", `${url}/${owner}`], { env }).status === 0;
-  expect(["gate1", "gate2", "node1", "node2"].filter(canCreate)).toEqual(allowed);
+  expect(["gate1", "gate2", "node1", "node2", "worker"].filter(canCreate)).toEqual(allowed);
 });
 
 test("a host whose key had no such line prints it before the run, once", async () => {

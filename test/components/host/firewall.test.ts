@@ -78,7 +78,7 @@ test("the firewall is up before the cluster is initialised", async () => {
     () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   const firewalls = resources.filter(({ type }) => type === "croft:host:Firewall");
-  expect(firewalls.map(({ name }) => name)).toEqual(["node1"]);
+  expect(firewalls.map(({ name }) => name)).toEqual(["gate1", "gate2", "node1", "node2"]);
   const before = ancestors(resources);
   const standing = [...before.keys()].filter((name) =>
     name.startsWith("croft:kubernetes:Cluster "),

@@ -16,7 +16,14 @@ const [gate1, , node1] = site.hosts;
 
 // Broken by: omitting a role's packages, which nothing else installs.
 test("a host gets the packages of its roles, of the mesh's carriers, and for what it mounts", () => {
-  const everywhere = ["ca-certificates", "chrony", "curl", "wireguard-go", "wireguard-tools"];
+  const everywhere = [
+    "ca-certificates",
+    "chrony",
+    "curl",
+    "nftables",
+    "wireguard-go",
+    "wireguard-tools",
+  ];
   const ofNode = [
     "conntrack",
     "dbus",
@@ -35,7 +42,7 @@ test("a host gets the packages of its roles, of the mesh's carriers, and for wha
   expect(packagesOf(gate1!)).toEqual([...everywhere, "haproxy", "socat"].sort());
   expect(packagesOf(node1!)).toEqual([...everywhere, ...ofNode].sort());
   expect(packagesOf(labNode!, lab)).toEqual(
-    [...everywhere, ...ofNode, ...ofStorage, "ceph-fuse", "nftables", "python3-cephfs"].sort(),
+    [...everywhere, ...ofNode, ...ofStorage, "ceph-fuse", "python3-cephfs"].sort(),
   );
   expect(packagesOf({ ...labNode!, architecture: "arm64" }, lab)).not.toContain("ceph-fuse");
   const both = { ...site, mesh: { ...site.mesh, carriers: ["wireguard", "tinc"] as const } };
@@ -177,6 +184,8 @@ test("children of a node and of a balancer, with their dependencies", async () =
     "croft:host:Packages gate1": "croft:host:Files gate1",
     "croft:host:File gate1-hosts": "croft:host:Machine gate1",
     "croft:host:Service gate1": "croft:host:Packages gate1",
+    "croft:host:Firewall gate1": "croft:host:Packages gate1",
+    "croft:host:Service gate1.firewall": "croft:host:Firewall gate1",
   });
   expect(await children(2)).toEqual({
     "croft:host:Machine node1": "",
@@ -184,6 +193,8 @@ test("children of a node and of a balancer, with their dependencies", async () =
     "croft:host:Packages node1": "croft:host:Files node1",
     "croft:host:File node1-hosts": "croft:host:Machine node1",
     "croft:host:Service node1": "croft:host:Packages node1",
+    "croft:host:Firewall node1": "croft:host:Packages node1",
+    "croft:host:Service node1.firewall": "croft:host:Firewall node1",
     "croft:host:Kernel node1": "croft:host:Packages node1",
     "croft:host:NoSwap node1": "croft:host:Packages node1",
   });

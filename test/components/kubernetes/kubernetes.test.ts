@@ -139,7 +139,7 @@ test("one more worker adds its own resources and a replica of CoreDNS, and chang
   const after = await graph(smallSite({ hosts: [...site.hosts, host("node9", 59, ["worker"])] }));
   const { added, removed, changed, edges } = difference(before.resources, after.resources);
   const ofCluster = (names: readonly string[]) =>
-    names.filter((name) => /^croft:kubernetes:/.test(name));
+    names.filter((name) => /^croft:kubernetes:\w+ kubernetes/.test(name));
   expect(ofCluster(added)).toEqual([
     "croft:kubernetes:Images kubernetes-node9",
     "croft:kubernetes:NodeRuntime kubernetes-node9",
@@ -196,7 +196,7 @@ test("one more control plane changes only how the others reach it, not their con
   );
   const { changed } = difference(before.resources, after.resources);
   const ofCluster = Object.fromEntries(
-    Object.entries(changed).filter(([name]) => name.startsWith("croft:kubernetes:")),
+    Object.entries(changed).filter(([name]) => /^croft:kubernetes:\w+ kubernetes/.test(name)),
   );
   expect(ofCluster).toEqual({
     "croft:kubernetes:Addon kubernetes-flannel": ["members"],

@@ -81,6 +81,7 @@ test("migrating from tinc to WireGuard replaces no resource of a carrier that st
   expect(joining.removed).toEqual([]);
   expect(joining.added.filter((r) => !/ mesh(-|$)/.test(r))).toEqual([]);
   expect(changedTypes(joining)).toEqual({
+    "croft:host:Firewall": ["rules"],
     "croft:host:Packages": ["packages"],
     "croft:mesh:MeshHandover": ["carriers"],
     "croft:mesh:MeshRoutes": ["atBoot", "carriers"],
@@ -93,6 +94,7 @@ test("migrating from tinc to WireGuard replaces no resource of a carrier that st
   expect(leaving.added).toEqual([]);
   expect(leaving.removed.filter((r) => !/ tinc(-|$)/.test(r))).toEqual([]);
   expect(changedTypes(leaving)).toEqual({
+    "croft:host:Firewall": ["rules"],
     "croft:host:Packages": ["packages"],
     "croft:mesh:MeshHandover": ["carriers"],
     "croft:mesh:MeshRoutes": ["atBoot", "carriers"],

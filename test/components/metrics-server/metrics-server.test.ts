@@ -49,7 +49,6 @@ test("the lab builds only what a cluster runs", () => {
     "buildkit",
     "metallb-controller",
     "metallb-speaker",
-    "kube-network-policies",
     "vlagent",
   ]);
   expect(spared({ ...plain.kubernetes!, serviceAddresses: ["192.0.2.240"] })).toEqual([
@@ -58,7 +57,6 @@ test("the lab builds only what a cluster runs", () => {
     "vlutils",
     "buildkit",
     "metrics-server",
-    "kube-network-policies",
     "vlagent",
   ]);
 });

@@ -9,6 +9,8 @@ const ownValues: readonly (readonly [RegExp, unknown])[] = [
   [/^mesh\.network$/, "10.66.0.0/24"],
   [/Network$/, "172.20.0.0/16"],
   [/hostKey$/, hostKey("Z")],
+  [/\.containerd$/, "2.3.9"],
+  [/\.parallelReleases$/, 2],
   [/odePort$/, 30777],
   [/\.expose.*\.port$/, 7777],
   [/[pP]ort$/, 22],

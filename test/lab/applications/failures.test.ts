@@ -269,11 +269,11 @@ test("a chart keeps Helm's wait, and shows the cause meanwhile", async () => {
   await restore();
 });
 
-test("a wrong address of the database fails one run, with the status and the log", async () => {
+test("a wrong address of the database fails every run, with the status and the log", async () => {
   const edit = { "book.programs.guestbook.environment.DATABASE_HOST": "localhost" };
   declare(edit);
   const said = await failure("up", "book", "--yes");
-  expect(said).toMatch(/book.failures.internal gives error 503 .*although it answered before/);
+  expect(said).toMatch(/book.failures.internal gives error 503 after 90 s/);
   expect(said).toMatch(/Last log lines of guestbook:[^]* 503 [^]*undo the edit/);
   expect(said).not.toContain("rollback");
 
@@ -288,6 +288,8 @@ test("a wrong address of the database fails one run, with the status and the log
 
   declare(edit);
   await failure("up", "book", "--yes");
+  await failure("up", "book", "--yes");
+  declare();
   await must("up", "book", "--yes");
   expect(await site.preview()).toEqual([]);
   await restore();

@@ -8,6 +8,7 @@ import { counter, labImage } from "../support/images";
 import { addressIn } from "../support/own-site";
 import { LabSite } from "../support/site";
 import { executed, resourceOf } from "../support/steps";
+import { server } from "../support/connections";
 
 const stack = "abreast";
 const address = addressIn(stack, 11);
@@ -38,6 +39,7 @@ const app = (name: string, more: object = {}) => ({
 const shell = (script: string) => ({
   image: labImage("flannel"),
   entrypoint: ["sh", "-c", script],
+  files: { "/serve.pl": server },
   secrets: { password: "generated" },
   environment: { PASSWORD: "$(secret:password)" },
   page: { name: "broken", port: 8080 },
@@ -45,7 +47,7 @@ const shell = (script: string) => ({
   healthcheck: ["test", "-e", "/tmp/ready"],
   stopTimeout: "1s",
 });
-const working = shell("touch /tmp/ready; exec sleep 9999");
+const working = shell("touch /tmp/ready; exec perl /serve.pl 8080");
 // The order of lines is kept only within one stream.
 const crashing = shell('exec >&2; echo starting; echo "cannot log in with $PASSWORD"; exit 3');
 
@@ -72,14 +74,14 @@ afterAll(async () => {
 
 const workstation = async (text: string) => (await site.on("workstation", text)).trim();
 
-test("switching to parallel installation changes and restarts nothing", long, async () => {
+test("another `parallelReleases` changes and restarts nothing", long, async () => {
   await site.up();
   // This writes the kubeconfig, which did not exist when the site was opened.
   await site.lab("env");
   const pods = () => workstation("kubectl get pods -A -l app.kubernetes.io/instance -o name");
   const running = await pods();
   expect(running.split("\n")).toHaveLength(3);
-  declare(2, before);
+  declare(3, before);
   expect(await site.preview()).toEqual([]);
   expect(await site.up()).toEqual([]);
   expect(await pods()).toBe(running);

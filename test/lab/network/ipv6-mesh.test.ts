@@ -17,7 +17,7 @@ hosts:
   alpha: { class: brain, address: 10.77.8.11, mesh: "fd66::11" }
   beta: { class: muscle, address: 10.77.8.12, mesh: "fd66::12" }
 mesh: { kind: wireguard, network: "fd66::/64" }
-kubernetes: { version: v1.36.8, containerd: 2.3.9, podNetwork: "fd44::/56", serviceNetwork: "fd96::/112" }
+kubernetes: { version: v1.36.8, containerd: 2.3.9, parallelReleases: 2, podNetwork: "fd44::/56", serviceNetwork: "fd96::/112" }
 `;
 
 let site: LabSite;

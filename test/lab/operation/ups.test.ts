@@ -47,7 +47,7 @@ function declare(ups: object): void {
       spare: { class: "spare", ...at(14) },
     },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", containerd: "2.3.9" },
+    kubernetes: { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 },
     storage: { version: "20.2.4", replicas: 1, filesystem: { mountPoint: "/srv/home" } },
     monitoring: {},
     releases: { book: guestbook },

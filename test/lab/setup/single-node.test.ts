@@ -20,7 +20,7 @@ const inventory = {
   classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
   hosts: { solo: { class: "box", address, mesh: "10.66.0.11" } },
   mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-  kubernetes: { version: "v1.36.8", containerd: "2.3.9" },
+  kubernetes: { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 },
   web: { domain: "home.internal", certificates: "own" },
   releases: {
     guestbook: {

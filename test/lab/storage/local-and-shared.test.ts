@@ -31,7 +31,7 @@ function declare(database: "local" | "shared"): void {
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker", "storage"] } },
     hosts: { one: { class: "box", address, mesh: "10.66.0.11", disks } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", containerd: "2.3.9" },
+    kubernetes: { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 },
     storage: { version: "20.2.4", replicas: 1, filesystem: { mountPoint: "/srv/home" } },
     backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], releases: { book: {} } },
     releases: { book: { ...guestbook, programs: { ...programs, db, files: shellRelease(":") } } },

@@ -57,7 +57,7 @@ function declare(image: string): void {
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
     hosts: { solo: { class: "box", address: node, mesh: "10.66.0.11" } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", containerd: "2.3.9" },
+    kubernetes: { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 },
     web: { domain: "lab.internal", certificates: "own" },
     backups: { to: "solo:/srv/backups", folders: ["/etc/ssh"], releases: { book: backup } },
     releases: {

@@ -18,9 +18,9 @@ const before = readFileSync(inventory, "utf8");
 /** Versions as the inventory states them. */
 interface Stated {
   readonly version: string;
-  readonly containerd?: string;
+  readonly containerd: string;
 }
-const old: Stated = { version: "v1.36.2" };
+const old: Stated = { version: "v1.36.2", containerd: "2.2.0" };
 const today: Stated = { version: "v1.36.8", containerd: "2.3.9" };
 const next: Stated = { ...today, version: "v1.37.3" };
 

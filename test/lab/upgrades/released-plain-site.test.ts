@@ -172,7 +172,7 @@ test("no run succeeds while the chart's web app gives a server error", async () 
   edit({ "releases.shop.values.status": 500 });
   for (const attempt of ["first", "second"])
     expect((await site.tryUp()).output, attempt).toContain(
-      "shop does not work: https://shop.home.internal gives error 500",
+      "shop does not work after this edit: https://shop.home.internal gives error 500",
     );
   edit({ "releases.shop.healthcheck": "none" });
   await site.up();

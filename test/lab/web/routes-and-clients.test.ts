@@ -42,7 +42,12 @@ function declare(releases: object = {}): void {
     classes: { box: { architecture: "amd64", roles: ["control-plane", "worker"] } },
     hosts: { solo: { class: "box", address: node, mesh: "10.66.0.11" } },
     mesh: { kind: "wireguard", network: "10.66.0.0/24" },
-    kubernetes: { version: "v1.36.8", containerd: "2.3.9", serviceAddresses: [brokerAddress] },
+    kubernetes: {
+      version: "v1.36.8",
+      containerd: "2.3.9",
+      parallelReleases: 2,
+      serviceAddresses: [brokerAddress],
+    },
     web: { domain: "home.internal", certificates: "own" },
     releases: { mqtt, shop: shop({ name: "shop", port }), ...releases },
   };
