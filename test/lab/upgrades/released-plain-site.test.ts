@@ -143,12 +143,14 @@ test("each step of the changelog is asked for before anything changes", async ()
 
 test("a client that the new policies would cut off is named, although no setting shows it", async () => {
   await kubectl(
-    "-n worker exec deployment/worker -- bash -c 'exec 3<>/dev/tcp/queue.queue/5672; sleep 3600 >/dev/null 2>&1 &'",
+    "-n worker exec deployment/worker -- bash -c 'exec 3<>/dev/tcp/queue.queue/5672; sleep 3600 >/dev/null 2>&1 & echo $! >/tmp/holder'",
   );
   expect(await refusal()).toContain(
     "worker is connected to port 5672 of queue, whose new network policy would cut it off; add worker to releases.queue.networkPolicy.from",
   );
   edit({ "releases.queue.networkPolicy": { from: ["worker"] } });
+  // The server answers one client at a time.
+  await kubectl("-n worker exec deployment/worker -- bash -c 'kill $(cat /tmp/holder)'");
 });
 
 test("it is then taken over with its rows and its files, and the chart is isolated where it is", async () => {
