@@ -4,6 +4,7 @@ import { outOfSupport } from "../artifacts/support";
 import type { DatacentreArgs } from "../components/datacentre";
 import { forwardingAdvice } from "../components/exposure";
 import { layers } from "../components/layers";
+import { loginWarnings } from "../components/ports/logins";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
 import type { Secrets } from "../components/secrets";
 import { renderFault } from "../inventory/fault";
@@ -29,6 +30,7 @@ export function loadStack(): DatacentreArgs {
   const site = withRenderedCharts(preparedSite(examination, secrets), project);
 
   const today = new Date().toISOString().slice(0, 10);
+  for (const text of loginWarnings(site)) void pulumi.log.warn(text);
   for (const text of outOfSupport(site, today)) void pulumi.log.warn(text);
   for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
 

@@ -10,7 +10,7 @@ import {
   connectorFaults,
   openChartWarnings,
 } from "../../components/network-policies";
-import { loginFaults } from "../../components/ports";
+import { loginFaults, loginWarnings } from "../../components/ports";
 import type { ComponentFault } from "../../components/refuse";
 import {
   alteredChartFaults,
@@ -89,7 +89,7 @@ async function check({ stack }: CheckArgs, context: CommandContext): Promise<boo
     ...uncoveredWarnings(site),
   ])
     say(`warning: ${text}`);
-  for (const text of [...blockedWarnings(site), ...openChartWarnings(site)])
+  for (const text of [...loginWarnings(site), ...blockedWarnings(site), ...openChartWarnings(site)])
     say(`warning: ${text}`);
   for (const text of outOfSupport(site, new Date().toISOString().slice(0, 10)))
     say(`warning: ${text}`);

@@ -1,3 +1,3 @@
 /** What commands use of this layer. */
 export { entryHostsOf, exposedPorts, isWebPort } from "./exposed-ports";
-export { loginFaults } from "./logins";
+export { loginFaults, loginWarnings } from "./logins";

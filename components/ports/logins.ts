@@ -60,6 +60,15 @@ export function bypassingPorts(site: Site, release: Release): ExposedPort[] {
   );
 }
 
+/** Every run repeats them, while the mark of a preview appears only once. @param site with its charts rendered */
+export const loginWarnings = (site: Site): string[] =>
+  site.releases.flatMap((release) =>
+    bypassingPorts(site, release).map(
+      ({ port, from }) =>
+        `releases.${release.name}.expose: port ${port} opens a web app to ${from === "internet" ? "the internet" : "the home network"} without its \`login\``,
+    ),
+  );
+
 /** Those that only Traefik and the release's own clients may reach. */
 function closedPorts(site: Site, release: Release): LoginPort[] {
   const exposed = exposedPorts(release.name, release);

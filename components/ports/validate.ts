@@ -11,7 +11,6 @@ import { isNode } from "../../inventory/site";
 import { ports as monitoringPorts } from "../metrics-ports";
 import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "./exposed-ports";
 import { deadEndFindings } from "./validate-containers";
-import { loginBypassFindings } from "./validate-logins";
 import { policyFindings } from "./validate-policy";
 
 const allPorts = ({ inventory }: Draft): ExposedPort[] =>
@@ -54,7 +53,6 @@ function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
       ];
     }),
     ...deadEndFindings(draft),
-    ...loginBypassFindings(draft),
     ...policyFindings(draft),
   ];
 }

@@ -201,6 +201,7 @@ test("one more control plane changes only how the others reach it, not their con
   expect(ofCluster).toEqual({
     "croft:kubernetes:Addon kubernetes-flannel": ["members"],
     "croft:kubernetes:Cluster kubernetes": ["candidates", "dnsHosts"],
+    "croft:kubernetes:EncryptedSecrets kubernetes": ["members"],
     [`${controlPlane} kubernetes-node1`]: ["peers"],
     [`${controlPlane} kubernetes-node2`]: ["peers"],
   });

@@ -5,7 +5,7 @@ import { planHost } from "../../../components/host/plan";
 import { layers } from "../../../components/layers";
 import { planPolicies } from "../../../components/network-policies/plan";
 import { renderServices } from "../../../components/ports/kinds/entrances/services";
-import { loginFaults } from "../../../components/ports/logins";
+import { loginFaults, loginWarnings } from "../../../components/ports/logins";
 import { openingsOf, planServices } from "../../../components/ports/plan";
 import type { Site } from "../../../inventory/site";
 import { chartInventory } from "../../support/charts";
@@ -109,7 +109,17 @@ test.each([{ type: "NodePort" }, { type: "LoadBalancer" }, { externalIPs: ["192.
 
 test("an `expose` of its node port counts too", () => {
   const service = { type: "NodePort", ports: [{ port: 8080, nodePort: 30080 }] };
-  expect(faultsOf(fromChart(service, {}, { expose: { port: 8000, nodePort: 30080 } }))).toEqual([]);
+  const site = fromChart(service, {}, { expose: { port: 8000, nodePort: 30080 } });
+  expect([faultsOf(site), loginWarnings(site)]).toEqual([
+    [],
+    ["releases.wiki.expose: port 8000 opens a web app to the home network without its `login`"],
+  ]);
+});
+
+test("another port, or that of a web app without a login, gets no warning", () => {
+  const withoutLogin = { page: { ...page, login: undefined }, expose: { port: 8080 } };
+  expect(loginWarnings(fromImage({ ports: [2222], expose: { port: 2222 } }))).toEqual([]);
+  expect(loginWarnings(fromImage(withoutLogin))).toEqual([]);
 });
 
 test.each([

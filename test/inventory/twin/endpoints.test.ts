@@ -7,7 +7,7 @@ import { layers } from "../../../components/layers";
 import { inventoryJsonSchema, type JsonSchema } from "../../../inventory/json-schema";
 import { examine, readSite } from "../../../inventory/read";
 import { TwinEditor } from "../../../inventory/twin/editor";
-import { planFirewall } from "../../../lab/twin/firewall-plan";
+import { planFirewall, renderFirewall } from "../../../lab/twin/firewall-plan";
 import { twinNetwork } from "../../../lab/twin/plan";
 import {
   type Document,
@@ -160,4 +160,13 @@ test("the firewall opens only the ports of resolvers, package mirrors and regist
     "home.example.org",
     "real.example.org",
   ]);
+});
+
+test.each([
+  [{}, true],
+  [{ CROFT_LAB_PODS_ONLINE: "true" }, false],
+])("with %j, the twin's firewall rejects what pods send to the internet: %s", (env, isRejected) => {
+  const network = twinNetwork("lab");
+  const rules = renderFirewall(network, planFirewall({}, network, "", "", env));
+  expect(rules.includes("ip ttl != 64 reject")).toBe(isRejected);
 });
