@@ -97,7 +97,7 @@ test("it is installed with pinned images, and its Ingress is private, with a DNS
     await kubectl(`exec deployment/worker -- nslookup -type=a ledger.apps.test 10.66.0.12`),
   ).toContain(one);
   expect(await site.output("exposure")).not.toContain("ledger");
-  expect((await croft("status")).said).toMatch(/of 1 web app answering/);
+  expect((await croft("status")).said).toMatch(/2 of 2 web apps answering/);
   expect(await site.preview()).toEqual([]);
 });
 
