@@ -1,7 +1,7 @@
-import { readFileSync } from "node:fs";
 import { RunError } from "@pulumi/pulumi/errors";
 import type { Site } from "../inventory/site";
 import { command } from "../inventory/suggest";
+import { readText, TextFileError } from "../inventory/text-file";
 import { catalogue } from "./catalogue";
 import { parseLock } from "./lock";
 import type { ArtifactSources } from "./resolve";
@@ -25,8 +25,9 @@ export function loadArtifacts(site: Site): ArtifactSources {
 
 function readLock(file: string): string {
   try {
-    return readFileSync(file, "utf8");
+    return readText(file);
   } catch (error) {
+    if (error instanceof TextFileError) throw new RunError(error.message);
     throw new RunError(unreadableLock(file, (error as NodeJS.ErrnoException).code));
   }
 }

@@ -3,6 +3,8 @@ import { z } from "zod";
 import { architectures } from "../inventory/schema/host";
 import type { Architecture } from "../inventory/site";
 import { command } from "../inventory/suggest";
+import { firstYamlFault } from "../inventory/syntax-faults";
+import { allAliases } from "../inventory/yaml-limits";
 
 /** One line of a lock file: the hash one artifact must have. */
 export interface LockRow {
@@ -55,16 +57,10 @@ export function rowKey(row: Pick<LockRow, "name" | "version" | "architecture">):
 
 /** Parses a lock file. Returns all faults at once, and no rows if there is any fault. */
 export function parseLock(text: string): { rows: readonly LockRow[]; faults: ArtifactFault[] } {
-  const document = parseDocument(text);
-  if (document.errors.length > 0)
-    return {
-      rows: [],
-      faults: document.errors.map((e) => ({
-        path: "lock",
-        reason: e.message.split("\n")[0] ?? "",
-      })),
-    };
-  const parsed = schema.safeParse(plain(document), { reportInput: true });
+  const document = parseDocument(text, { prettyErrors: false });
+  const { reason } = firstYamlFault([document], text) ?? {};
+  if (reason !== undefined) return { rows: [], faults: [{ path: "lock", reason }] };
+  const parsed = schema.safeParse(document.toJS(allAliases), { reportInput: true });
   if (!parsed.success)
     return {
       rows: [],
@@ -81,15 +77,6 @@ export function parseLock(text: string): { rows: readonly LockRow[]; faults: Art
     return [{ path: `lock.${key}`, reason: "is listed twice; remove one row" }];
   });
   return faults.length > 0 ? { rows: [], faults } : { rows, faults };
-}
-
-/** Undefined if aliases repeat each other excessively: Croft never writes such a file. */
-function plain(document: ReturnType<typeof parseDocument>): unknown {
-  try {
-    return document.toJS() as unknown;
-  } catch {
-    return undefined;
-  }
 }
 
 function describeIssue(issue: z.core.$ZodIssue): string {

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Kubernetes } from "../components/kubernetes/schema";
 import { hasStartPage } from "../components/web/schema";
@@ -7,6 +7,7 @@ import { inventoryData } from "../inventory/parse";
 import { inventoryOf, stacksOf } from "../inventory/project";
 import { architectures } from "../inventory/schema/host";
 import type { Architecture, Site } from "../inventory/site";
+import { readText } from "../inventory/text-file";
 import { type ArtifactRow, catalogue } from "./catalogue";
 import { chartsIn, type WantedChart } from "./charts";
 import type { WantedImage } from "./images";
@@ -134,7 +135,7 @@ export function inventoriesOf(project: string): { stack: string; inventory: unkn
     const path = inventoryOf(project, stack);
     const file = resolve(project, path);
     return existsSync(file)
-      ? [{ stack, inventory: inventoryData(readFileSync(file, "utf8"), path) }]
+      ? [{ stack, inventory: inventoryData(readText(file, path), path) }]
       : [];
   });
 }

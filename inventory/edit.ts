@@ -1,6 +1,7 @@
 /** The one place where commands edit an inventory. */
-import { readFileSync, realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
+import { realpathSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
+import { readText } from "./text-file";
 import { type Path, pathText } from "./fault";
 import { isMapping } from "./is-mapping";
 import { onOneLine } from "./one-line";
@@ -63,6 +64,6 @@ function differences(data: unknown, wanted: unknown, path: Path): Path[] {
 export function rewrite(path: string, change: (text: string) => string): void {
   const real = realpathSync(path);
   const next = `${real}.${process.pid}.new`;
-  writeFileSync(next, change(readFileSync(real, "utf8")), { mode: statSync(real).mode });
+  writeFileSync(next, change(readText(real, path)), { mode: statSync(real).mode });
   renameSync(next, real);
 }

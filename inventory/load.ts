@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, type Stats, statSync } from "node:fs";
+import { existsSync, type Stats, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { InventoryError } from "./inventory-error";
 import { manifestFiles } from "./manifest-files";
@@ -6,6 +6,7 @@ import { projectFolder } from "./project";
 import { readSite, type Texts } from "./read";
 import type { Site } from "./site";
 import type { SourceText } from "./source";
+import { readText, TextFileError } from "./text-file";
 import type { ChartPlace, LayerValidation } from "./validate/contract";
 
 export interface SiteFiles {
@@ -42,32 +43,28 @@ export function textsOf(files: SiteFiles): Texts {
   };
 }
 
-/** Reads files relative to the project; undefined for one that cannot be read. */
+/** Reads files relative to the project; undefined for one that cannot be read. @throws TextFileError */
 export const textAt =
   (project: string) =>
   (file: string): string | undefined => {
     try {
-      return sourceText(project, file, "").text;
-    } catch {
+      return readText(resolve(project, file), file);
+    } catch (error) {
+      if (error instanceof TextFileError) throw error;
       return undefined;
     }
   };
 
 function sourceText(project: string, file: string, namedBy: string): SourceText {
-  const refuse = (why: string): never => {
-    const reason = `the file ${why}; check ${namedBy}`;
-    throw new InventoryError([{ file, line: 1, column: 1, path: "", reason }]);
-  };
-  const path = resolve(project, file);
   try {
-    const found = statSync(path);
-    // Reading from a pipe or a device may never end.
-    if (!found.isFile() && !found.isDirectory()) refuse("is a pipe or a device");
-    return { file, text: readFileSync(path, "utf8") };
+    return { file, text: readText(resolve(project, file)) };
   } catch (error) {
-    if (error instanceof InventoryError) throw error;
     const { code } = error as NodeJS.ErrnoException;
-    return refuse(code === "ENOENT" ? "does not exist" : `cannot be read (${code})`);
+    const why =
+      error instanceof TextFileError
+        ? error.reason
+        : `${code === "ENOENT" ? "does not exist" : `cannot be read (${code})`}; check ${namedBy}`;
+    throw new InventoryError([{ file, line: 1, column: 1, path: "", reason: `the file ${why}` }]);
   }
 }
 

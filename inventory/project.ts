@@ -3,6 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { parse } from "yaml";
 import { previewedInventory } from "./replacement";
 import { didYouMean } from "./suggest";
+import { readText } from "./text-file";
 
 /** The nearest folder upwards with a Pulumi.yaml: the engine starts the Pulumi program and plugins in folders below it. */
 export function projectFolder(from: string): string {
@@ -72,7 +73,7 @@ export function readInventory(
       : didYouMean(stack, stacks);
     throw new Error(`stack ${stack}: its inventory ${path} does not exist; ${advice}`);
   }
-  return readFileSync(full, "utf8");
+  return readText(full, path);
 }
 
 /** Croft's own folder. Searched for upwards, since compiled files lie one level deeper than their sources. */

@@ -24,7 +24,7 @@ export interface Texts {
   readonly overlay?: SourceText;
   /** What is found at a path relative to the project. @default every path is a chart */
   readonly chartAt?: (path: string) => ChartPlace;
-  /** The text of a values file; undefined if it cannot be read. @default every file is empty */
+  /** The text of a values file; undefined if it cannot be read. It may throw a TextFileError. @default every file is empty */
   readonly textAt?: (path: string) => string | undefined;
 }
 

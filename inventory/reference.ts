@@ -12,8 +12,11 @@ and validation in an editor, begin the file with this line:
 # yaml-language-server: $schema=schema.json
 \`\`\`
 
-Anchors, aliases and merge keys (\`<<\`) work, and may repeat up to 1 MiB of text. As in a Compose file, a top-level key that begins
+Anchors, aliases and merge keys (\`<<\`) work. As in a Compose file, a top-level key that begins
 with \`x-\` is ignored, and can hold them. A command that edits a shared value changes it only where it is meant to.
+
+All your text files have the same limits: the inventory, values files, manifests, the lock file, Dockerfiles, and what \`import\` reads. Each
+has to be UTF-8, and has up to 2 MiB. In YAML, lines end with LF or CRLF, aliases may repeat up to 2 MiB, and nesting is 64 levels deep at most.
 
 The file is YAML 1.2, without tags, directives or duplicate keys. It is validated before
 anything runs. All faults are reported at once, each with its location, what is wrong, and what to write instead:

@@ -1,6 +1,7 @@
 import { type Document, visit, type YAMLError } from "yaml";
 import { codeOf } from "./one-line";
 import { isQuote, noEntry, describeSyntaxError } from "./syntax-messages";
+import { characterFault, expansionFault, type LimitFault } from "./yaml-limits";
 
 /** A YAML syntax error, with a message for the user. */
 export interface SyntaxFault {
@@ -9,6 +10,16 @@ export interface SyntaxFault {
   /** The column only shows how far the parser came, and is not reported. */
   readonly wholeLine: boolean;
   readonly reason: string;
+}
+
+/** The first reason why a file in another tool's format cannot be turned into data. @param documents all of the text's */
+export function firstYamlFault(
+  documents: readonly Document.Parsed[],
+  text: string,
+): LimitFault | undefined {
+  const faultOf = (document: Document.Parsed) =>
+    document.errors.length > 0 ? syntaxFaults(document, text)[0] : expansionFault(document);
+  return characterFault(text) ?? documents.map(faultOf).find((fault) => fault !== undefined);
 }
 
 /** The syntax errors of a text, without those that only follow from another. */

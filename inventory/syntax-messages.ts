@@ -1,5 +1,6 @@
 import type { YAMLError } from "yaml";
-import { noTags, tooDeep } from "./walk";
+import { noTags } from "./walk";
+import { tooDeep } from "./yaml-limits";
 
 export const noDirectives =
   "lines that begin with % are not supported; remove this one (the file is read as YAML 1.2)";

@@ -13,22 +13,15 @@ import { type Fault, type Path, pathText } from "./fault";
 import { notIndented } from "./not-indented";
 import { type Position, positionKey } from "./source";
 
-/** Maximum nesting of mappings and lists: far more than any chart needs, far less than would overflow the stack. */
-const deepest = 64;
-
-export const tooDeep = `is nested more than ${deepest} levels deep; flatten it`;
-
-/** Maximum number of characters that aliases may repeat: as many as a file may have. */
-const mostRepeated = 2 ** 20;
-
 export const noTags = "tags (!name) are not supported; write a plain value";
 
-/** Turns YAML nodes into plain data, and notes the position of each part and everything that an inventory may not use. */
+/**
+ * Turns YAML nodes into plain data, and notes the position of each part and everything that an inventory may not use.
+ * The document must have no `expansionFault`.
+ */
 export class Walk {
   readonly faults: Fault[] = [];
   private readonly targets = new Map<Alias, Node | undefined>();
-  private readonly expanding = new Set<Alias>();
-  private repeated = 0;
 
   constructor(
     private readonly document: Document.Parsed,
@@ -45,12 +38,8 @@ export class Walk {
 
   node(node: Node | null, path: Path): unknown {
     if (node === null) return null;
-    if (isAlias(node)) return this.expand(node, path, (target) => this.node(target, path));
+    if (isAlias(node)) return this.node(this.targets.get(node)!, path);
     if (node.tag !== undefined) this.fault(node, path, noTags);
-    if (!isScalar(node) && path.length >= deepest) {
-      this.fault(node, path.slice(0, 3), tooDeep);
-      return undefined;
-    }
     if (isMap(node)) return this.mapping(node, path);
     if (isSeq(node)) {
       return node.items.map((item, index) => {
@@ -62,38 +51,9 @@ export class Walk {
     return isScalar(node) ? node.value : undefined;
   }
 
-  private expand<Result>(
-    alias: Alias,
-    path: Path,
-    read: (target: Node) => Result,
-  ): Result | undefined {
-    const target = this.targets.get(alias);
-    const refuse = (reason: string) => void this.fault(alias, path, reason);
-    if (this.repeated > mostRepeated) return undefined;
-    if (target === undefined)
-      return refuse(
-        `there is no anchor &${alias.source} above; write the value out, in quotes if it begins with *`,
-      );
-    const [start, end] = target.range!;
-    if (start <= alias.range![0] && alias.range![0] < end) {
-      // Every further use of it would be reported too.
-      this.repeated = Infinity;
-      return refuse(`*${alias.source} is inside its own anchor; write the value out`);
-    }
-    this.repeated += end - start;
-    if (this.repeated > mostRepeated)
-      return refuse(`aliases repeat more than ${mostRepeated} characters; use fewer of them`);
-    if (this.expanding.size >= deepest) return refuse(tooDeep);
-    this.expanding.add(alias);
-    const result = read(target);
-    this.expanding.delete(alias);
-    return result;
-  }
-
   /** The entries that one source of a merge key adds. @see yaml.org/type/merge.html */
   private merged(node: Node, path: Path, taken: readonly string[]): [string, unknown][] {
-    if (isAlias(node))
-      return this.expand(node, path, (target) => this.merged(target, path, taken)) ?? [];
+    if (isAlias(node)) return this.merged(this.targets.get(node)!, path, taken);
     if (isMap(node)) return Object.entries(this.mapping(node, path, taken));
     this.fault(
       node,

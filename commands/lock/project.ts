@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { chartImagesOfStacks } from "../../components/releases";
 import type { Workspace } from "../pulumi-cli";
@@ -22,6 +22,7 @@ import {
   wantedRows,
 } from "../../artifacts/stated";
 import { patientUpstream } from "../../artifacts/upstream";
+import { readText } from "../../inventory/text-file";
 
 export interface Locked {
   /** "artifacts/lock.yaml: 50 rows, 2 new" */
@@ -40,7 +41,7 @@ export async function lockProject(
 ): Promise<Locked> {
   const { project } = workspace;
   const { rows: known, faults } = existsSync(file)
-    ? parseLock(readFileSync(file, "utf8"))
+    ? parseLock(readText(file))
     : { rows: [], faults: [] };
   if (faults.length > 0)
     throw new UsageError(faults.map(({ path, reason }) => `${file} ${path}: ${reason}`).join("\n"));

@@ -22,6 +22,7 @@ import { container, containerFields } from "./schema/container";
 import { numberOrText, secondsOf } from "./schema/quantities";
 import { exposeFields, type Reach, reachOf } from "./schema/expose";
 import { type NetworkPolicyConfig, networkPolicyField } from "./schema/network-policy";
+import { withoutNullsInLists } from "./schema/nulls";
 import { type Page, pageField, pagesOf } from "./schema/page";
 
 export interface Release extends Reach, ChartSettings {
@@ -178,7 +179,7 @@ function releaseOf([name, release]: [string, ReleaseConfig]): Release {
       : { ...chartOf(chart, version), ...chartSettingsOf(name, release) }),
     ...(release.timeout !== undefined && { timeoutSeconds: secondsOf(String(release.timeout)) }),
     ...(Object.keys(secrets).length > 0 && { secrets }),
-    values: release.values ?? {},
+    values: withoutNullsInLists(release.values ?? {}),
     ...reachOf(release),
     ...(release.networkPolicy && { networkPolicy: release.networkPolicy }),
     ...(release.allow && { allow: release.allow }),

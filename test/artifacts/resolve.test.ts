@@ -122,8 +122,8 @@ describe("lock file", () => {
   test("is parsed back as written, sorted by name, version and architecture", () =>
     expect(parseLock(renderLock(lock))).toEqual({ rows: [lock[1], lock[0]], faults: [] }));
   /** Aliases that expand exponentially. */
-  const folded = [..."bcdef"].reduce(
-    (text, name, n) => `${text}${name}: &${name} [${`*${"abcde"[n]}, `.repeat(9)}]\n`,
+  const folded = [..."bcdefghi"].reduce(
+    (text, name, n) => `${text}${name}: &${name} [${`*${"abcdefgh"[n]}, `.repeat(9)}]\n`,
     "a: &a [x]\n",
   );
   const row = (extra: string) =>

@@ -72,7 +72,7 @@ test("a pipe is refused", () => {
   const pipe = join(project, "pipe.yaml");
   execFileSync("mkfifo", [pipe]);
   expect(errorOf({ inventory: "pipe.yaml", project }).faults.map(renderFault)).toEqual([
-    "pipe.yaml:1:1: the file is a pipe or a device; check croft:inventory",
+    "pipe.yaml:1:1: the file is a pipe or a device; name a regular file",
   ]);
 });
 

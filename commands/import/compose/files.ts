@@ -1,6 +1,6 @@
-import { isUtf8 } from "node:buffer";
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { homedir } from "node:os";
+import { readText, TextFileError } from "../../../inventory/text-file";
 import { UsageError } from "../../command-line";
 
 /** What is at a path on the workstation. */
@@ -33,35 +33,19 @@ export function textOf(path: string, found: Found | undefined): string {
   throw refusal([`${path} ${reason}`]);
 }
 
-const maxBytes = 2 ** 20;
-
 export const readFromDisk: ReadPath = (written) => {
   const path = written.replace(/^~(?=\/)/, homedir);
   if (!existsSync(path)) return undefined;
-  const found = statSync(path);
-  const isFolder = found.isDirectory();
+  const isFolder = statSync(path).isDirectory();
   try {
     if (isFolder) return { isFolder, entries: readdirSync(path).sort() };
     // Compose files name it to say that there is no env file.
     if (path === "/dev/null") return { isFolder, text: "" };
-    if (!found.isFile() || found.size > maxBytes)
-      return { isFolder, reason: "is not a regular file of up to 1 MiB; check its path" };
-    return { isFolder, ...decoded(readFileSync(path)) };
-  } catch {
+    return { isFolder, text: readText(path) };
+  } catch (error) {
     // Files that a container wrote are often readable only by root.
-    return { isFolder, reason: "cannot be read; check its permissions" };
+    const reason =
+      error instanceof TextFileError ? error.reason : "cannot be read; check its permissions";
+    return { isFolder, reason };
   }
 };
-
-/** No other encoding is converted: Docker passes a password's bytes as they are, so that would silently change it. */
-function decoded(bytes: Buffer): Pick<Found, "text" | "reason"> {
-  if (isUtf8(bytes) && !bytes.includes(0)) return { text: bytes.toString() };
-  const raw = bytes.toString("latin1");
-  if (/^(\xff\xfe|\xfe\xff|\0?([^\0]\0){2})/.test(raw))
-    return { reason: "is saved as UTF-16; save it as UTF-8" };
-  if (bytes.includes(0)) return { reason: "is not a text file; check its path" };
-  const line = raw.split("\n").findIndex((it) => !isUtf8(Buffer.from(it, "latin1"))) + 1;
-  return {
-    reason: `is not UTF-8 in line ${line}, but probably Windows-1252; save it as UTF-8`,
-  };
-}

@@ -4,6 +4,7 @@ import { isMapping } from "../../../inventory/is-mapping";
 import { parseYaml } from "../../../inventory/parse";
 import { ownValue } from "../../../inventory/source";
 import { type SyntaxFault, syntaxFaults } from "../../../inventory/syntax-faults";
+import { allAliases, characterFault, expansionFault } from "../../../inventory/yaml-limits";
 import { refusal } from "./files";
 import { type ComposeFile, composeFile, serviceFields } from "./service";
 
@@ -40,6 +41,8 @@ export function parseFile(file: string, text: string, fill: (text: string) => st
     const nodes = path.map((_, index) => document.getIn(path.slice(0, index + 1), true));
     return at(nodes.findLast(isNode)?.range?.[0] ?? 0, reason, path);
   };
+  const noText = characterFault(text);
+  if (noText !== undefined) throw refusal([at(noText.offset, noText.reason)]);
   const syntax = withoutValues(document, text).map(({ offset, wholeLine, reason }) =>
     at(wholeLine ? offset - lineCounter.linePos(offset).col + 1 : offset, reason),
   );
@@ -56,16 +59,9 @@ export function parseFile(file: string, text: string, fill: (text: string) => st
     ]);
   }
   if (error) throw refusal(syntax);
+  const excess = expansionFault(document);
+  if (excess !== undefined) throw refusal([at(excess.offset, excess.reason)]);
   visit(document, {
-    Alias(_, node) {
-      if (!node.resolve(document))
-        throw refusal([
-          at(
-            node.range![0],
-            "there is no anchor of this name above; write the value out, in quotes if it begins with *",
-          ),
-        ]);
-    },
     Value(key, node) {
       if (node.tag?.startsWith("!"))
         throw refusal([
@@ -77,7 +73,7 @@ export function parseFile(file: string, text: string, fill: (text: string) => st
       if (key !== "key" && "value" in node && node.value !== null) node.value = fill(node.source!);
     },
   });
-  const data: unknown = document.toJS({ maxAliasCount: 10_000 });
+  const data: unknown = document.toJS(allAliases);
   if (isOldestFormat(data))
     throw refusal([
       at(

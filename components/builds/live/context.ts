@@ -5,7 +5,6 @@ import {
   lstatSync,
   openSync,
   readdirSync,
-  readFileSync,
   readlinkSync,
   readSync,
   realpathSync,
@@ -15,6 +14,7 @@ import { dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { printable } from "../../../inventory/one-line";
 import { type Build, builtTagPrefix } from "../../releases/schema/build";
 import { size } from "../../units";
+import { readText, TextFileError } from "../../../inventory/text-file";
 import { Dockerignore } from "./dockerignore";
 
 /** Every preview reads the whole context, and every build sends it. */
@@ -60,7 +60,10 @@ export interface Context {
 export function readContext(build: Build, project: string): Context {
   try {
     const folder = folderOf(build, project);
-    const dockerfile = readFileSync(resolve(folder, build.dockerfile), "utf8");
+    const dockerfile = readText(
+      resolve(folder, build.dockerfile),
+      join(build.context, build.dockerfile),
+    );
     const ignoreFile =
       [`${build.dockerfile}.dockerignore`, ".dockerignore", ".containerignore"].find((name) =>
         existsSync(join(folder, name)),
@@ -75,6 +78,7 @@ export function readContext(build: Build, project: string): Context {
     for (const entry of entries) addEntry(hash, folder, entry);
     return { folder, dockerfile, entries, tag: builtTagPrefix + hash.digest("hex").slice(0, 12) };
   } catch (error) {
+    if (error instanceof TextFileError) throw new ContextError(error.message);
     const { code, path } = error as NodeJS.ErrnoException;
     if (path === undefined) throw error;
     throw new ContextError(
@@ -98,7 +102,7 @@ function folderOf({ context, dockerfile }: Build, project: string): string {
 }
 
 function rulesIn(file: string, shown: string): Dockerignore {
-  const text = existsSync(file) ? readFileSync(file, "utf8") : "";
+  const text = existsSync(file) ? readText(file, shown) : "";
   try {
     return new Dockerignore(alwaysIgnored + text);
   } catch (error) {

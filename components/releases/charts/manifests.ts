@@ -4,8 +4,10 @@ import { join, resolve } from "node:path";
 import { LineCounter, parseAllDocuments } from "yaml";
 import { helmYaml } from "../../../inventory/helm-yaml";
 import { manifestFiles } from "../../../inventory/manifest-files";
-import { syntaxFaults } from "../../../inventory/syntax-faults";
+import { firstYamlFault } from "../../../inventory/syntax-faults";
+import { readText } from "../../../inventory/text-file";
 import { UsageError } from "../../../inventory/usage-error";
+import { allAliases } from "../../../inventory/yaml-limits";
 import { sha256 } from "../../../provider/text";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
 import { type Released, singly } from "../kinds/release-objects/manifest";
@@ -29,7 +31,7 @@ export function withManifestsChart(release: Release, project: string): Release {
   const folder = release.chart!;
   const texts = manifestFiles(resolve(project, folder))
     .map((one) => join(folder, one))
-    .map((file) => [file, readFileSync(resolve(project, file), "utf8")] as const);
+    .map((file) => [file, readText(resolve(project, file), file)] as const);
   const place = `charts/${name}-${sha256(JSON.stringify([namespace, template, texts])).slice(0, 12)}`;
   const valuesFile = join(project, workFolder, `${place}.json`);
   if (!existsSync(valuesFile)) {
@@ -75,10 +77,10 @@ function objectsIn(
       text.indexOf("$(secret:"),
       `secrets are not inserted into manifests; write a \`secretKeyRef\` to the Secret ${release}-secrets`,
     );
+  const fault = firstYamlFault(documents, text);
+  if (fault !== undefined) refuse(fault.offset, fault.reason);
   return documents.flatMap((document) => {
-    const [fault] = document.errors.length > 0 ? syntaxFaults(document, text) : [];
-    if (fault !== undefined) refuse(fault.offset, fault.reason);
-    const value: unknown = document.toJS();
+    const value: unknown = document.toJS(allAliases);
     if (value === null) return [];
     return singly(fieldsOf(value)).map((object) => {
       for (const field of ["apiVersion", "kind", "metadata.name"])

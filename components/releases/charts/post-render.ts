@@ -1,5 +1,6 @@
 import { type Document, isMap, isScalar, isSeq, parseAllDocuments } from "yaml";
 import { helmYaml } from "../../../inventory/helm-yaml";
+import { allAliases } from "../../../inventory/yaml-limits";
 import { entryPointsOf, routerAnnotation, traefik } from "../../kubernetes/ingress-class";
 import {
   annotated,
@@ -80,7 +81,7 @@ function splicesOf(
   if (kind.endsWith("List"))
     return itemsAt("items").flatMap((one) => splicesOf(one, document, edits, services));
   if (kind === "Ingress" && edits.ingress) {
-    const ingress = node.toJS(document) as Released;
+    const ingress = node.toJS(document, allAliases) as Released;
     const { from, throughTunnel, otherClasses, logins } = edits.ingress;
     if (otherClasses.includes(ingressClassOf(ingress))) return [];
     const needsLogin =
@@ -100,7 +101,7 @@ function splicesOf(
   // The API would refuse the first pin of one that exists.
   if (kind === "Job") return [];
   if (podPathOf(kind) && (edits.host ?? edits.label)) {
-    const workload = node.toJS(document) as Released;
+    const workload = node.toJS(document, allAliases) as Released;
     if ([place(workload, edits.host), addLabel(workload, edits.label)].includes(true)) {
       const text = postRender(JSON.stringify(workload), { pins: edits.pins });
       return [[node.range![0], node.range![1], text]];

@@ -11,7 +11,9 @@ import {
   type SourceText,
   valueAt,
 } from "../../../inventory/source";
-import { syntaxFaults } from "../../../inventory/syntax-faults";
+import { firstYamlFault } from "../../../inventory/syntax-faults";
+import { TextFileError } from "../../../inventory/text-file";
+import { allAliases } from "../../../inventory/yaml-limits";
 
 /** Like Helm with several `--values`: mappings are merged, and anything else is replaced. */
 function merged(under: unknown, over: unknown): unknown {
@@ -38,12 +40,21 @@ export function withValuesFiles(
       return [name, release];
     const layers = files.flatMap((file: unknown, index) => {
       if (typeof file !== "string") return [];
-      const text = textAt(file);
-      if (text !== undefined)
-        return parseValues({ file, text }, ["releases", name, "values"], positions, faults);
-      const reason = `${shown(file)} cannot be read; write the path of a YAML file relative to the project`;
-      faults.push(locate(source, { path: ["releases", name, "valuesFiles", index], reason }));
-      return [];
+      const refuse = (reason: string) => {
+        faults.push(locate(source, { path: ["releases", name, "valuesFiles", index], reason }));
+        return [];
+      };
+      try {
+        const text = textAt(file);
+        return text === undefined
+          ? refuse(
+              `${shown(file)} cannot be read; write the path of a YAML file relative to the project`,
+            )
+          : parseValues({ file, text }, ["releases", name, "values"], positions, faults);
+      } catch (error) {
+        if (!(error instanceof TextFileError)) throw error;
+        return refuse(`${shown(file)} ${error.reason}`);
+      }
     });
     return [name, { ...release, values: [...layers, release["values"] ?? {}].reduce(merged, {}) }];
   });
@@ -73,19 +84,18 @@ function parseValues(
       note(value, [...path, String(key)]);
     }
   };
-  return [...parseAllDocuments(text, { ...helmYaml, lineCounter, prettyErrors: false })].flatMap(
-    (document) => {
-      if (document.errors.length > 0)
-        return syntaxFaults(document, text).flatMap(({ offset, reason }) => refuse(offset, reason));
-      note(document.contents, root);
-      try {
-        const values: unknown = document.toJS() ?? {};
-        return isMapping(values)
-          ? values
-          : refuse(document.range[0], "a values file must be a mapping; write `name: value` lines");
-      } catch (error) {
-        return refuse(document.range[0], (error as Error).message);
-      }
-    },
-  );
+  const documents = [...parseAllDocuments(text, { ...helmYaml, lineCounter, prettyErrors: false })];
+  const fault = firstYamlFault(documents, text);
+  if (fault !== undefined) return refuse(fault.offset, fault.reason);
+  return documents.flatMap((document) => {
+    note(document.contents, root);
+    try {
+      const values: unknown = document.toJS(allAliases) ?? {};
+      return isMapping(values)
+        ? values
+        : refuse(document.range[0], "a values file must be a mapping; write `name: value` lines");
+    } catch (error) {
+      return refuse(document.range[0], (error as Error).message);
+    }
+  });
 }

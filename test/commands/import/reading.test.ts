@@ -29,11 +29,13 @@ const env = "A=1\r\nB=grün\r\n";
 
 describe.each([".env", "v.env", "shop.yml"])("%s", (name) => {
   test.each([
-    ["is saved as UTF-16", Buffer.from(`\ufeff${env}`, "utf16le")],
-    ["is saved as UTF-16", Buffer.from(env, "utf16le").swap16()],
-    ["is not UTF-8 in line 2, but probably Windows-1252", Buffer.from(env, "latin1")],
-  ])("is refused because it %s", (cause, bytes) =>
-    expect(() => importWith(name, bytes)).toThrow(`${name} ${cause}; save it as UTF-8`),
+    ["UTF-16", Buffer.from(`\ufeff${env}`, "utf16le")],
+    ["UTF-16 without a mark", Buffer.from(env, "utf16le").swap16()],
+    ["Windows-1252", Buffer.from(env, "latin1")],
+  ])("is refused in %s", (_, bytes) =>
+    expect(() => importWith(name, bytes)).toThrow(
+      `${name} is not text in UTF-8; save it in that encoding`,
+    ),
   );
 });
 

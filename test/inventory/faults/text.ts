@@ -80,7 +80,7 @@ export const cases = faultCases("the text", [
     title: "an alias of nothing",
     edits: [["greeting: hello", "greeting: *nothing"]],
     faults: [
-      "site.yaml:67:17 releases.visits.values.greeting: there is no anchor &nothing above; write the value out, in quotes if it begins with *",
+      "site.yaml:67:17: there is no anchor of this name above; write the value out, in quotes if it begins with *",
     ],
   },
   {
@@ -122,11 +122,6 @@ export const cases = faultCases("the text", [
     ],
   },
   {
-    title: "a file of another encoding",
-    text: "\ufffd\ufffds\u0000i\u0000t\u0000e\u0000",
-    faults: ["site.yaml:1:1: the file is saved as UTF-16; save it as UTF-8"],
-  },
-  {
     title: "a byte order mark inside the text",
     edits: [["mesh:\n  kind", "\ufeffmesh:\n  kind"]],
     faults: [
@@ -134,18 +129,9 @@ export const cases = faultCases("the text", [
     ],
   },
   {
-    title: "a file that is too large to be an inventory",
-    text: `# ${"x".repeat(2 ** 20)}\n`,
-    faults: [
-      "site.yaml:1:1: has 1048579 characters, but the limit is 1048576; name another file, or shorten this one",
-    ],
-  },
-  {
     title: "a list in a list in a list",
     edits: [["greeting: hello", `greeting: ${"[".repeat(90)}${"]".repeat(90)}`]],
-    faults: [
-      "site.yaml:67:77 releases.visits.values: is nested more than 64 levels deep; flatten it",
-    ],
+    faults: ["site.yaml:67:77: is nested more than 64 levels deep; flatten it"],
   },
   {
     title: "so deep that the parser fails",

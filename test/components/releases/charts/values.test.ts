@@ -34,11 +34,24 @@ test("values files are read as Helm reads them, and merged in order below `value
   });
 });
 
+test("a null is dropped inside a list, and deletes a default elsewhere", () => {
+  const files = {
+    "a.yaml": "gone:\nhosts:\n  - name: a\n    tls:\n    paths: [{ path: /, type: }, null]\n",
+  };
+  expect(
+    read({ valuesFiles: ["a.yaml"], values: { env: [{ name: "A", value: null }] } }, files).values,
+  ).toEqual({
+    gone: null,
+    hosts: [{ name: "a", paths: [{ path: "/" }, null] }],
+    env: [{ name: "A" }],
+  });
+});
+
 test.each([
   [undefined, /site.yaml:\d+:\d+ releases.wiki.valuesFiles\[0\]: a.yaml cannot be read/],
   ["a: 1\nb: [\n", /a.yaml:[23]:\d+/],
   ["- a\n", /a.yaml:1:1.* must be a mapping/],
-  ["a: *absent\n", /a.yaml:1:1.*absent/],
+  ["a: *absent\n", /a.yaml:1:4.*there is no anchor/],
   [
     "a:\n  b: $(secret:pass)\n",
     /a.yaml:2:3 releases.wiki.values.a.b: pass is not among the `secrets`/,
