@@ -110,8 +110,11 @@ export function renderFirewall(
     ...[...localNetworks, ...blocked].map(
       (it) => `ip daddr ${it} reject with icmp type admin-prohibited`,
     ),
-    // A node masquerades its pods, but forwarding has taken one from the TTL of their packets.
-    ...(arePodsOnline ? [] : [`ip ttl != ${hostTtl} reject with icmp type admin-prohibited`]),
+    // A node masquerades its pods, but has taken one from the TTL of their packets. The workstation
+    // takes one from every packet before its forward hook sees it.
+    ...(arePodsOnline
+      ? []
+      : [`ip ttl != { ${hostTtl - 1}, ${hostTtl} } reject with icmp type admin-prohibited`]),
   ];
   const hook = (name: string) =>
     `  chain ${name} { type filter hook ${name} priority -10; iifname "${bridge}" jump twin; }`;

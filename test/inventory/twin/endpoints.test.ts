@@ -168,5 +168,5 @@ test.each([
 ])("with %j, the twin's firewall rejects what pods send to the internet: %s", (env, isRejected) => {
   const network = twinNetwork("lab");
   const rules = renderFirewall(network, planFirewall({}, network, "", "", env));
-  expect(rules.includes("ip ttl != 64 reject")).toBe(isRejected);
+  expect(rules.includes("ip ttl != { 63, 64 } reject")).toBe(isRejected);
 });
