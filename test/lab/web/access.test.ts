@@ -147,7 +147,7 @@ test("exactly what the output `exposure` lists is open from outside", async () =
   expect(found).toStrictEqual(Object.fromEntries(listed));
   const status = await statusOf(site);
   expect(status.exposure).toEqual(exposure);
-  expect(status.layers["pages"]).toEqual({ state: "ok", summary: "5 of 5 web apps answering" });
+  expect(status.layers["pages"]).toEqual({ state: "ok", summary: "6 of 6 web apps answering" });
 });
 
 test("a preview shows a change of the exposure, and warns of an app that is public without saying so", async () => {
@@ -255,7 +255,7 @@ test("forward authentication vouches for the user, and private apps get certific
   expect(await curl("echo/api", claiming)).toBe("- - -");
   expect((await statusOf(site)).layers["pages"]).toEqual({
     state: "ok",
-    summary: "4 of 5 web apps answering, 1 not checked without access",
+    summary: "5 of 6 web apps answering, 1 not checked without access",
   });
   expect(await site.preview()).toEqual([]);
 });

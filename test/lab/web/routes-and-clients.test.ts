@@ -106,10 +106,13 @@ test("a release adds a name of its own, and paths to another release's name", as
   declare({
     shop: shop(["shop", "lobby"].map((name) => ({ name, port }))),
     // Nothing listens on 8081, so the status 502 shows which requests take that route.
-    paths: app("paths", "/none", [
-      { name: "shop", path: "/livez", port },
-      { name: "shop", path: "/ready", port: 8081 },
-    ]),
+    paths: {
+      ...app("paths", "/none", [
+        { name: "shop", path: "/livez", port },
+        { name: "shop", path: "/ready", port: 8081 },
+      ]),
+      healthcheck: "none",
+    },
   });
   const ofWeb = (await site.up()).filter(({ name }) => name.startsWith("web"));
   expect(ofWeb.map(({ op, name }) => `${op} ${name}`).sort()).toEqual([
@@ -138,7 +141,7 @@ test("a release adds a name of its own, and paths to another release's name", as
   await expect
     .poll(status, patiently)
     .toEqual([
-      "3 of 4 web apps answering",
+      "4 of 5 web apps answering",
       expect.stringMatching(/^https:\/\/shop.home.internal\/ready: error 502/),
     ]);
 });
