@@ -4,20 +4,23 @@ import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { manifestFiles } from "../../../inventory/manifest-files";
 import { sha256 } from "../../../provider/text";
+import type { Fields } from "../../kubernetes/live/api/fields";
 import { releasedObjects } from "../kinds/release-objects/manifest";
 import { inOrder, withChartDigest } from "../plan";
 import type { Release } from "../schema";
 import { mentionsIn, withSecrets } from "../secrets/secrets";
+import { defaultValues } from "./default-values";
 import { chartDigest } from "./digest";
 import { factsOf } from "./facts";
 import { helmBinary, helmOptions, helmReason, missingHelm, templateArguments } from "./helm";
 import { withManifestsChart } from "./manifests";
+import { findMisspellings } from "./misspellings";
 import { isCrd } from "./objects";
 import { putWorkFile, workFolder } from "./work-folder";
 import type { ChartFacts, ChartSource, Rendering } from "./rendering";
 
-/** Raise it whenever `factsOf` changes, since its results are cached. */
-const cacheVersion = 8;
+/** Raise it whenever the facts change, since they are cached. */
+const cacheVersion = 9;
 
 /** It has the form of a generated secret, so that a chart's checks of its length pass. */
 export const secretPlaceholder = "5ec2e7".padEnd(32, "a");
@@ -76,12 +79,10 @@ function render(
   if (!existsSync(file)) {
     const helm = helmBinary();
     if (helm === undefined) throw new Error(missingHelm);
+    const run = (stdin: string, ...flags: string[]) =>
+      spawnSync(helm, [...line, ...flags], { ...helmOptions, cwd: project, input: stdin });
     const filesOf = (...flags: string[]) => {
-      const { status, stdout, stderr } = spawnSync(helm, [...line, ...flags], {
-        ...helmOptions,
-        cwd: project,
-        input,
-      });
+      const { status, stdout, stderr } = run(input, ...flags);
       if (status !== 0) throw new Error(helmReason(stderr));
       return stdout.split(/^(?=---\n# Source: )/m);
     };
@@ -94,17 +95,20 @@ function render(
     const hasSecrets = objects.some(({ kind }) => kind === "Secret");
     const again = hasSecrets ? parse(filesOf().filter((one) => !files.includes(one))) : [];
     putWorkFile(project, `${place}.crds.json`, JSON.stringify(crds));
-    putWorkFile(
-      project,
-      `${place}.json`,
-      JSON.stringify(
-        factsOf(
-          objects,
-          again.filter(({ kind }) => kind === "Secret"),
-          crds,
-        ),
-      ),
+    const misspellings = findMisspellings(
+      JSON.parse(input) as Fields,
+      defaultValues(resolve(project, source.path)),
+      (variant) => {
+        const { status, stdout } = run(JSON.stringify(variant));
+        return status === 0 ? stdout : undefined;
+      },
     );
+    const secretsAgain = again.filter(({ kind }) => kind === "Secret");
+    const found = {
+      ...factsOf(objects, secretsAgain, crds),
+      ...(misspellings.length > 0 && { misspellings }),
+    };
+    putWorkFile(project, `${place}.json`, JSON.stringify(found));
   }
   const facts = JSON.parse(readFileSync(file, "utf8")) as ChartFacts;
   return { source, facts, crdsFile: `${workFolder}/${place}.crds.json` };

@@ -84,6 +84,12 @@ export interface ChartContainer {
 /** The keys that a chart fills with random values, by Secret. */
 export type GeneratedKeys = Readonly<Record<string, readonly string[]>>;
 
+/** A key of a release's values, and the chart's key that it stands for. */
+export interface Misspelling {
+  readonly path: readonly string[];
+  readonly meant: string;
+}
+
 /** What the plans need to know about a rendered chart. None of it is secret. */
 export interface ChartFacts {
   readonly images: readonly ChartImage[];
@@ -114,6 +120,8 @@ export interface ChartFacts {
   /** The folders of a node that its pods can write to. */
   readonly writableHostPaths: readonly string[];
   readonly generated: GeneratedKeys;
+  /** @default absent: none */
+  readonly misspellings?: readonly Misspelling[];
   /** A digest of each definition in its `crds/`, by name. */
   readonly crds: Readonly<Record<string, string>>;
   /** What its CRDs add to `.Capabilities.APIVersions`. */

@@ -1,6 +1,8 @@
 /** Faults and warnings that show once a site's charts are rendered. */
 import type { ArtifactSources } from "../../../artifacts/resolve";
 import { defaults } from "../../../inventory/defaults";
+import { pathText } from "../../../inventory/fault";
+import { shown } from "../../../inventory/one-line";
 import type { Site } from "../../../inventory/site";
 import { command, didYouMean } from "../../../inventory/suggest";
 import type { ComponentFault } from "../../refuse";
@@ -47,12 +49,19 @@ export function renderingFaults(site: Site, sources: ArtifactSources): Component
     );
     return [
       ...[...new Set(reasons)].map((reason) => ({ path, reason })),
+      ...misspellingFaults(release),
       ...metricsFaults(release),
       ...backupPathFaults(site, release),
     ];
   });
   return [...ofReleases, ...eraseFaults(site)];
 }
+
+const misspellingFaults = ({ name, rendering }: Release): ComponentFault[] =>
+  (rendering?.facts?.misspellings ?? []).map(({ path, meant }) => ({
+    path: pathText(["releases", name, "values", ...path]),
+    reason: `the chart ignores this key; rename it to ${shown(meant)}, or remove it`,
+  }));
 
 function backupPathFaults(site: Site, { name, rendering }: Release): ComponentFault[] {
   if (rendering?.facts === undefined) return [];

@@ -16,9 +16,9 @@ import { TextFileError } from "../../../inventory/text-file";
 import { allAliases } from "../../../inventory/yaml-limits";
 
 /** Like Helm with several `--values`: mappings are merged, and anything else is replaced. */
-function merged(under: unknown, over: unknown): unknown {
+export function mergedValues(under: unknown, over: unknown): unknown {
   if (!isMapping(under) || !isMapping(over)) return over;
-  const entries = Object.entries(over).map(([key, one]) => [key, merged(under[key], one)]);
+  const entries = Object.entries(over).map(([key, one]) => [key, mergedValues(under[key], one)]);
   return { ...under, ...Object.fromEntries(entries) };
 }
 
@@ -56,7 +56,10 @@ export function withValuesFiles(
         return refuse(`${shown(file)} ${error.reason}`);
       }
     });
-    return [name, { ...release, values: [...layers, release["values"] ?? {}].reduce(merged, {}) }];
+    return [
+      name,
+      { ...release, values: [...layers, release["values"] ?? {}].reduce(mergedValues, {}) },
+    ];
   });
   const value = { ...(source.value as object), releases: Object.fromEntries(entries) as unknown };
   return { source: { value, positions: new Map([...positions, ...source.positions]) }, faults };

@@ -66,7 +66,7 @@ let edits: Record<string, unknown> = {
     environment: { MARIADB_RANDOM_ROOT_PASSWORD: 1 },
   },
   "releases.vault": { ...withVolumes({ "/data": { path: "/srv/vault" } }), host: "one" },
-  "releases.notes": { chart, namespace: "notes", values: { persistance: true } },
+  "releases.notes": { chart, namespace: "notes", values: { storage: true } },
 };
 
 /** @returns what takes them back */
