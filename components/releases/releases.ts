@@ -61,7 +61,7 @@ export interface ReleasesArgs {
  *
  * Creates: the ReleaseData, the DiskLinks and the ChartVolumes; for each release the ReleaseObjects, which restore what its last
  * revision created and prepare an upgrade, and the Helm release itself. A chart with secrets has another such pair before it,
- * for their Secret. A release from images, and a chart with backups or a web app, has a ReleaseCheck after it. A chart may have ReleaseCrds and
+ * for their Secret. A ReleaseCheck follows. A chart may have ReleaseCrds and
  * ChartSecrets.
  *
  * Delete uninstalls them, each before those that it waited for, even if the whole site is destroyed: a release left running would write to
@@ -135,6 +135,7 @@ export class Releases extends pulumi.ComponentResource {
         release?.chart === undefined
           ? undefined
           : new ChartParts(resourceName, release, args, this);
+      const chartInputs = chart?.inputs(secrets);
       const needs = [
         ...base,
         ...(built ? [built] : []),
@@ -156,7 +157,7 @@ export class Releases extends pulumi.ComponentResource {
           values,
           versions,
           upgrade: collapsed(upgrade),
-          chart: chart?.inputs(secrets) ?? false,
+          chart: chartInputs ?? false,
           confidential: plan.secretsOf === undefined && mentionsIn(plan.values).length > 0,
         },
         { parent: this, dependsOn: turn?.begun ?? needs },
@@ -171,6 +172,7 @@ export class Releases extends pulumi.ComponentResource {
         isChart,
         upgrade,
         revision: pulumi.output({ values, versions }),
+        chart: chartInputs && pulumi.output(chartInputs),
         turn,
       };
       const inputs = {
@@ -210,6 +212,7 @@ export class Releases extends pulumi.ComponentResource {
               revisionName(plan.namespace, revision),
             ),
             timeoutSeconds: !isChart && timeout,
+            ...(isChart && { restartSeconds: timeout }),
             upgrade: collapsed(upgrade),
             secrets,
           },
@@ -217,7 +220,7 @@ export class Releases extends pulumi.ComponentResource {
         );
       const installed = installations.add(installation, objects, (more) => {
         const helm = new HelmRelease(resourceName, inputs, { ...options, ...more });
-        const checks = isChart && upgrade.members.length === 0 ? [] : [checkAfter(helm)];
+        const checks = release === undefined ? [] : [checkAfter(helm)];
         return { helm, checks, ready: isChart ? helm : checks[0]! };
       });
       chart?.keepSecretsOf(installed.helm);

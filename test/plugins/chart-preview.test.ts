@@ -135,6 +135,22 @@ describe.runIf(has("engine", "controlPlane"))("a chart", { timeout: 300_000 }, (
     ).not.toHaveProperty("spec.template.spec.hostname");
   });
 
+  test("with an object of an unknown kind is refused, until the run brings its CRD", async () => {
+    const apple = { apiVersion: "example.test/v1", kind: "Apple", metadata: { name: "red" } };
+    site.write("fruit", { "apple.yaml": apple });
+    site.declare({ fruit: { chart: "fruit" } });
+    const { code, output } = await site.preview();
+    expect(output).toMatch(
+      /Apple red cannot be created[^]*name a release that has its CRD in `after`/,
+    );
+    expect(code).not.toBe(0);
+
+    site.write("orchard", { ...chartYaml("orchard"), "crds/apple.yaml": crd("Apple", []) });
+    site.declare({ fruit: { chart: "fruit", after: ["orchard"] }, orchard: { chart: "orchard" } });
+    expect(await site.preview()).toMatchObject({ code: 0 });
+    await site.project.up();
+  });
+
   test("of plain manifests is installed as it is written, after a webhook has come up, and repaired", async () => {
     const labels = { guarded: "true" };
     site.write("plain", {

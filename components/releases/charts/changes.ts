@@ -16,13 +16,17 @@ export interface ObjectChange {
   readonly next?: Released | undefined;
 }
 
+/** @param namespace of an object that names none */
+export const objectKey = (object: Released, namespace: string) =>
+  `${object.metadata.namespace || namespace} ${nameOf(object)}`;
+
 export function objectChanges(
   olds: readonly Released[],
   news: readonly Released[],
   namespace: string,
 ): ObjectChange[] {
   const keyed = (all: readonly Released[]) =>
-    new Map(all.map((one) => [`${one.metadata.namespace || namespace} ${nameOf(one)}`, one]));
+    new Map(all.map((object) => [objectKey(object, namespace), object]));
   const [before, after] = [keyed(olds), keyed(news)];
   return [...new Set([...after.keys(), ...before.keys()])]
     .map((key) => ({ old: before.get(key), next: after.get(key) }))

@@ -9,6 +9,9 @@ import type { ChartContainer, ChartMount } from "./rendering";
 export const isLasting = (object: Released) =>
   /^(Deployment|StatefulSet|DaemonSet|Pod)$/.test(object.kind) && hookEventsOf(object) === "";
 
+/** Whether it also replaces them. */
+export const isController = (object: Released) => isLasting(object) && object.kind !== "Pod";
+
 export function chartContainersOf(object: Released): ChartContainer[] {
   if (!isLasting(object) && object.kind !== "CronJob") return [];
   const host = fieldsOf(podSpecOf(object)["nodeSelector"])["kubernetes.io/hostname"];

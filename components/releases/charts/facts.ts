@@ -6,6 +6,7 @@ import type { ClaimRequest } from "../../volumes/schema";
 import type { Released } from "../kinds/release-objects/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
 import { chartContainersOf } from "./containers";
+import { allowsDefinitions } from "./kinds";
 import {
   at,
   claimsOf,
@@ -69,6 +70,7 @@ export function factsOf(
         sha256(JSON.stringify(spec ?? {})).slice(0, 12),
       ]),
     ),
+    mayCreateCrds: objects.some(allowsDefinitions),
     apiVersions: [...new Set([...crds, ...objects.filter(isCrd)].flatMap(apiVersionsOf))],
   };
 }

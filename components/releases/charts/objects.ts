@@ -16,8 +16,16 @@ export const nameOf = ({ kind, metadata }: Released) => `${kind} ${metadata.name
 export const ofKind = (objects: readonly Released[], kind: string) =>
   objects.filter((one) => one.kind === kind);
 
+/** Others that end in k8s.io, such as the Gateway API's, come from CRDs. */
+const builtInGroups =
+  `admissionregistration apiextensions apiregistration authentication authorization
+  certificates coordination discovery events flowcontrol.apiserver internal.apiserver networking node
+  rbac.authorization resource scheduling storage storagemigration`
+    .split(/\s+/)
+    .map((group) => `${group}.k8s.io/`);
+
 export const isCustomResource = ({ apiVersion }: Released) =>
-  /\..*\//.test(apiVersion) && !apiVersion.includes(".k8s.io/");
+  /\..*\//.test(apiVersion) && !builtInGroups.some((group) => apiVersion.startsWith(group));
 
 export const isCrd = ({ kind }: Fields) => kind === "CustomResourceDefinition";
 

@@ -10,7 +10,8 @@ import type { ChartFacts, ChartSource } from "./rendering";
 import { pinsOf, pullsOf } from "./images";
 import { ingressEdits } from "./ingress";
 import { isLabelledChart } from "./isolation";
-import type { ChartEdits } from "./post-render";
+import { type DefinedKinds, definedKinds } from "./kinds";
+import { type ChartEdits, hasEdits } from "./post-render";
 
 /** What the provider needs to preview and prepare a change of a chart. */
 export interface ChartPlan extends Pick<
@@ -19,6 +20,7 @@ export interface ChartPlan extends Pick<
 > {
   readonly source: ChartSource;
   readonly edits: ChartEdits;
+  readonly definedKinds: DefinedKinds;
   /** The names of the workers that pull each image before an upgrade. */
   readonly pulls: Readonly<Record<string, readonly string[]>>;
   /** The claims that its backups are to cover. */
@@ -29,12 +31,15 @@ export interface ChartPlan extends Pick<
 
 export function planEdits(site: Site, sources: ArtifactSources, release: Release): ChartEdits {
   const host = site.volumes?.defaultHost && localVolumesOf(site, release)[0]?.host;
-  return {
+  const edits = {
     pins: pinsOf(site, sources, release),
     ...ingressEdits(site, release),
     ...(host && { host }),
     ...(isLabelledChart(site, release) && { label: release.name }),
   };
+  // Any edit brings the post-renderer. A further one would have Helm upgrade an unchanged release.
+  const hasClaims = Object.values(release.rendering?.facts?.claims ?? {}).flat().length > 0;
+  return hasClaims && !hasEdits(edits) ? { ...edits, hasClaims } : edits;
 }
 
 /** Undefined if the site has no place for a chart's claims. */
@@ -72,6 +77,7 @@ export function planChart(
   return {
     ...{ source, generated, stopped, privileges, nodePorts },
     edits: planEdits(site, sources, release),
+    definedKinds: definedKinds(site, release),
     pulls: pullsOf(site, sources, release),
     covered: site.backups?.releases?.some(({ name }) => name === release.name) ? claims : none,
     ...(secretsPlace && { secretsPlace }),

@@ -11,7 +11,9 @@ import {
 } from "../../kubernetes/live/api/fields";
 import { type Released, releasedObjects } from "../kinds/release-objects/manifest";
 import type { Audience } from "../schema/page";
+import { chartContainersOf } from "./containers";
 import {
+  at,
   containerLists,
   ingressClassOf,
   legacyClassAnnotation,
@@ -34,6 +36,8 @@ export interface ChartEdits {
   readonly host?: string;
   /** The value of `chartLabel` for its pods. @default absent: they get none */
   readonly label?: string;
+  /** Whether it needs the post-renderer for `keepOneWriter` alone. @default false */
+  readonly hasClaims?: true;
   /** @default absent: its Ingresses stay as they are */
   readonly ingress?: {
     readonly from: Audience;
@@ -46,8 +50,8 @@ export interface ChartEdits {
   };
 }
 
-export const hasEdits = ({ pins, ingress, host, label }: ChartEdits) =>
-  Object.keys(pins).length > 0 || (ingress ?? host ?? label) !== undefined;
+export const hasEdits = ({ pins, ingress, host, label, hasClaims }: ChartEdits) =>
+  Object.keys(pins).length > 0 || (ingress ?? host ?? label ?? hasClaims) !== undefined;
 
 type Splice = readonly [start: number, end: number, text: string];
 
@@ -100,9 +104,14 @@ function splicesOf(
   }
   // The API would refuse the first pin of one that exists.
   if (kind === "Job") return [];
-  if (podPathOf(kind) && (edits.host ?? edits.label)) {
+  if (podPathOf(kind)) {
     const workload = node.toJS(document, allAliases) as Released;
-    if ([place(workload, edits.host), addLabel(workload, edits.label)].includes(true)) {
+    const edited = [
+      place(workload, edits.host),
+      addLabel(workload, edits.label),
+      keepOneWriter(workload),
+    ];
+    if (edited.includes(true)) {
       const text = postRender(JSON.stringify(workload), { pins: edits.pins });
       return [[node.range![0], node.range![1], text]];
     }
@@ -138,6 +147,22 @@ function addLabel(workload: Released, release: string | undefined): boolean {
   const labels = { ...fieldsOf(metadata["labels"]), [chartLabel]: release };
   Object.assign(template, { metadata: { ...metadata, labels } });
   return true;
+}
+
+/**
+ * A rolling update starts the new pod while the old one still writes to their claim. Several replicas share it in any case.
+ * @returns whether it has changed the workload
+ */
+function keepOneWriter(workload: Released): boolean {
+  const needsRecreate =
+    workload.kind === "Deployment" &&
+    Number(at(workload, "spec.replicas") ?? 1) <= 1 &&
+    at(workload, "spec.strategy.type") !== "Recreate" &&
+    chartContainersOf(workload)
+      .flatMap(({ mounts }) => mounts)
+      .some((mount) => "claim" in mount && !mount.readOnly);
+  if (needsRecreate) Object.assign(fieldsOf(workload["spec"]), { strategy: { type: "Recreate" } });
+  return needsRecreate;
 }
 
 /** Whether one more constraint could leave a pod without a node. */

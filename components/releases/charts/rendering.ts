@@ -124,6 +124,8 @@ export interface ChartFacts {
   readonly misspellings?: readonly Misspelling[];
   /** A digest of each definition in its `crds/`, by name. */
   readonly crds: Readonly<Record<string, string>>;
+  /** Whether its pods have the right to. */
+  readonly mayCreateCrds: boolean;
   /** What its CRDs add to `.Capabilities.APIVersions`. */
   readonly apiVersions: readonly string[];
 }

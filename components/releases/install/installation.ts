@@ -16,9 +16,11 @@ import { skippedAfterOutage } from "../kinds/release-objects/outage";
 import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
 import { readRecord } from "../upgrade/record";
+import type { ChartInputs } from "../live/chart/render";
 import { withApi } from "../live/with-api";
 import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";
+import { prepareChart } from "./prepare-chart";
 import { SlowImages } from "./slow-images";
 import { startUndeclared } from "./undeclared-replicas";
 
@@ -39,6 +41,8 @@ export interface Installation {
   readonly upgrade: UpgradePlan;
   /** As declared. */
   readonly revision: pulumi.OutputInstance<Revised>;
+  /** @default absent: it is no chart, or is not rendered before Helm runs */
+  readonly chart?: pulumi.OutputInstance<ChartInputs> | undefined;
   /** @default absent: it takes its turn when its prerequisite is done */
   readonly turn?: Turn | undefined;
 }
@@ -140,15 +144,19 @@ export class Installations {
     });
   }
 
-  /** Helm would start a release that an operation has stopped since this run's refresh. */
   private updateHook(one: Installation): pulumi.ResourceHook {
     const { signal } = new AbortController();
     const session = { signal, progress: (text: string) => progress(one, text) };
     return new pulumi.ResourceHook(`${one.resourceName} update`, async () => {
-      if (await this.ask((api) => foreignLease(api, one.release), undefined))
-        await withApi(await valueOf(pulumi.output(this.kubeconfig)), (api) =>
-          awaitForeignLease(session, api, one.release),
-        );
+      const { release, namespace } = one;
+      const kubeconfig = await valueOf(pulumi.output(this.kubeconfig));
+      // Helm would start a release that an operation has stopped since this run's refresh.
+      if (await this.ask((api) => foreignLease(api, release), undefined))
+        await withApi(kubeconfig, (api) => awaitForeignLease(session, api, release));
+      if (one.chart === undefined) return;
+      const [{ values }, chart] = await Promise.all([valueOf(one.revision), valueOf(one.chart)]);
+      const declared = { release, namespace, kubeconfig, values, chart };
+      await withApi(kubeconfig, (api) => prepareChart(session, api, declared));
     });
   }
 

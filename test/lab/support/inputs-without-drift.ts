@@ -223,6 +223,7 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
     revision:
       "what was last checked; the live revision and values are in the row of the release's objects",
     timeoutSeconds: "how long a run waits; it stands on no machine",
+    restartSeconds: "how long a run waits; it stands on no machine",
     unfinished: "after a failed upgrade, in upgrades/application-upgrades",
     upgrade: "what is checked after an upgrade; it stands on no machine",
     secrets: "only masked in logs",

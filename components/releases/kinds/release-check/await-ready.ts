@@ -16,7 +16,7 @@ import { upCommand } from "../../upgrade/inputs";
 import { getFrom } from "../../../kubernetes/live/api/helm-records";
 import { Outlook } from "./outlook";
 import type { ReleaseCheckInputs } from "./resource";
-import { readRollout, type Rollout } from "./rollout";
+import type { Rollout } from "./rollout";
 
 /** Most rollouts end within this time. Later, pods are read less often, and their logs this often. */
 const reportSeconds = 5;
@@ -41,13 +41,14 @@ interface Observation {
 }
 
 /**
- * Waits for a release from images until it is ready, has certainly failed, or has had its time. The time counts from the last pull.
+ * Waits for a rollout until it is ready, has certainly failed, or has had its time. The time counts from the last pull.
  * @returns its pods @throws NotReadyError, SilentApiError
  */
 export async function awaitReady(
   session: Session,
   inputs: ReleaseCheckInputs,
   seconds: number,
+  read: (api: KubernetesApi) => Promise<Rollout>,
 ): Promise<readonly Pod[]> {
   const { release, kubeconfig } = inputs;
   const outlook = new Outlook();
@@ -56,7 +57,8 @@ export async function awaitReady(
   let nextReport = began + reportSeconds * 1000;
 
   const look = async (api: KubernetesApi) => {
-    const { rollout, findings } = await observe(api, inputs);
+    const rollout = await read(api);
+    const findings = await findingsAmong(getFrom(api), inputs.namespace, rollout.pods);
     const now = Date.now();
     const isOtherStarting = [...starting].some((other) => other !== release);
     const { outcome, isStarting } = outlook.judge(rollout, findings, isOtherStarting, now);
@@ -100,11 +102,6 @@ export async function awaitReady(
   }
 }
 
-async function observe(api: KubernetesApi, inputs: ReleaseCheckInputs): Promise<Observation> {
-  const rollout = await readRollout(getFrom(api), inputs);
-  return { rollout, findings: await findingsAmong(getFrom(api), inputs.namespace, rollout.pods) };
-}
-
 function diagnosesOf(
   reader: Session,
   api: KubernetesApi,
@@ -113,7 +110,7 @@ function diagnosesOf(
 ) {
   const hosts = { reader, nodes: inputs.upgrade.nodes.map(({ access }) => access) };
   const sources = { get: getFrom(api), text: (path: string) => api.text(path), hosts };
-  return diagnose(sources, { ...inputs, isChart: false }, findings);
+  return diagnose(sources, { ...inputs, isChart: inputs.timeoutSeconds === false }, findings);
 }
 
 /** @param seconds the timeout, if that has ended the wait */

@@ -1,6 +1,8 @@
 import type { Session } from "../../../../provider/kind";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
 import { containersOf, type Pod } from "../../../kubernetes/live/pods/pod";
+import { readRestarts, restartMarked } from "../../live/chart/restart";
 import { withApi } from "../../live/with-api";
 import { checkEdit } from "../../upgrade/edits";
 import { finishUpgrade } from "../../upgrade/finish";
@@ -11,6 +13,7 @@ import { repeatsDeployed } from "../../../migrations/release-check";
 import { awaitReady, NotReadyError } from "./await-ready";
 import { hasPassed, markPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
+import { readRollout } from "./rollout";
 
 /**
  * Everything after Helm.
@@ -43,9 +46,20 @@ async function awaitPods(
   isFirst: boolean,
 ): Promise<NewPods> {
   const { kubeconfig, timeoutSeconds } = inputs;
-  if (timeoutSeconds === false) return {};
+  if (timeoutSeconds === false) return restartChart(session, inputs).then(() => ({}));
   if (isFirst && (await withApi(kubeconfig, (api) => repeatsDeployed(api, inputs)))) return {};
-  return byService(await awaitReady(session, inputs, timeoutSeconds));
+  const read = (api: KubernetesApi) => readRollout(getFrom(api), inputs);
+  return byService(await awaitReady(session, inputs, timeoutSeconds, read));
+}
+
+async function restartChart(session: Session, inputs: ReleaseCheckInputs): Promise<void> {
+  const { kubeconfig, namespace, restartSeconds } = inputs;
+  if (restartSeconds === undefined) return;
+  const marked = await withApi(kubeconfig, (api) => restartMarked(api, inputs));
+  if (marked.length > 0)
+    await awaitReady(session, inputs, restartSeconds, (api) =>
+      readRestarts(api, marked, namespace),
+    );
 }
 
 function awaitUpgraded(session: Session, inputs: ReleaseCheckInputs): Promise<NewPods> {

@@ -20,6 +20,7 @@ export const kind: Kind<ReleaseCheckInputs> = {
     revision: "update",
     unfinished: "update",
     timeoutSeconds: "silent",
+    restartSeconds: "silent",
     upgrade: "silent",
     secrets: "silent",
   },

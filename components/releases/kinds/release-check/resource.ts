@@ -12,6 +12,8 @@ export interface ReleaseCheckInputs {
   readonly revision: string;
   /** How long to wait for the pods; false for a chart, since Helm has waited. */
   readonly timeoutSeconds: number | false;
+  /** How long to wait for the pods of a chart that restart for their configuration. @default absent: it is no chart */
+  readonly restartSeconds?: number;
   /** Declared false. A read finds whether the last revision has yet to pass, or an upgrade was interrupted or has failed. */
   readonly unfinished: boolean | "unknown";
   /** A change of them is an upgrade. */
@@ -22,7 +24,8 @@ export interface ReleaseCheckInputs {
 }
 
 /**
- * What follows Helm. It waits for the pods of a release from images, starts what is still stopped since the backup, and fails if a
+ * What follows Helm. It waits for the pods of a release from images, restarts those of a chart whose configuration has changed,
+ * starts what is still stopped since the backup, and fails if a
  * web app gives a server error or no answer. Every later run repeats it until it has passed. Delete does nothing.
  */
 export class ReleaseCheck extends kindResource<ReleaseCheckInputs, "unfinished">(

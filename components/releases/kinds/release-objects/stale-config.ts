@@ -1,15 +1,9 @@
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import type { Fields } from "../../../kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
-import { leavesOf } from "../../upgrade/versions";
+import { isConfiguration, refersTo } from "../../charts/restarts";
 import type { Released } from "./manifest";
 import { replaceablePods } from "./outlived";
-
-/** The fields by which a pod refers to an object of each kind. */
-const references: Readonly<Record<string, RegExp>> = {
-  ConfigMap: /\.configMap(Ref|KeyRef)?\.name$/,
-  Secret: /\.secret(Ref|KeyRef)?\.(name|secretName)$/,
-};
 
 /** The names of the pods that have started on the edited data of a ConfigMap or Secret, and would keep them after its repair. */
 export async function podsOnEdit(
@@ -18,7 +12,7 @@ export async function podsOnEdit(
   { kind, metadata }: Released,
   differing: readonly string[],
 ): Promise<string[]> {
-  if (!(kind in references) || !differing.some((field) => /^(data|binaryData)\b/.test(field)))
+  if (!isConfiguration(kind) || !differing.some((field) => /^(data|binaryData)\b/.test(field)))
     return [];
   const live = await api.request<Fields>({ method: "GET", path });
   const pods = await replaceablePods(api, `/api/v1/namespaces/${metadata.namespace}/pods`);
@@ -27,10 +21,7 @@ export async function podsOnEdit(
 
 /** The API notes when somebody has set a key, but not when one was removed. Then every pod that uses the object counts. */
 export function hasStartedOn(pod: object, edited: Fields): boolean {
-  const usesIt = Object.entries(leavesOf(at(pod, "spec"), "")).some(
-    ([field, value]) =>
-      references[String(edited["kind"])]!.test(field) && value === at(edited, "metadata.name"),
-  );
+  const usesIt = refersTo(at(pod, "spec"), String(edited["kind"]), at(edited, "metadata.name"));
   const [since = ""] = listAt(edited, "metadata.managedFields")
     .filter(({ manager }) => !/^(helm|pulumi|croft)/i.test(String(manager)))
     .map(({ time }) => String(time))

@@ -33,14 +33,15 @@ export function podsByWorkload(
   const workloads = releasedObjects(manifest, name, namespace).filter(
     (one) => labelsOfPods(one) !== "",
   );
-  return Promise.all(
-    workloads.map(async (object) => {
-      const path = `/api/v1/namespaces/${object.metadata.namespace ?? namespace}/pods`;
-      const selector = encodeURIComponent(labelsOfPods(object));
-      const list = await get(`${path}?labelSelector=${selector}`, "application/json");
-      return { path, pods: (list as { items?: readonly Pod[] } | undefined)?.items ?? [] };
-    }),
-  );
+  return Promise.all(workloads.map((object) => podsOfWorkload(get, object, namespace)));
+}
+
+/** @param namespace of a workload that names none */
+export async function podsOfWorkload(get: Get, object: Released, namespace: string) {
+  const path = `/api/v1/namespaces/${object.metadata.namespace ?? namespace}/pods`;
+  const selector = encodeURIComponent(labelsOfPods(object));
+  const list = await get(`${path}?labelSelector=${selector}`, "application/json");
+  return { path, pods: (list as { items?: readonly Pod[] } | undefined)?.items ?? [] };
 }
 
 /** Label selector of a workload's pods: "app=visits,part=web"; "" if it has none. */

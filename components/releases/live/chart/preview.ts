@@ -12,17 +12,17 @@ import {
   describeObjectChanges,
   mergePatch,
   type ObjectChange,
-  objectChanges,
   postgresWarnings,
   replacedWorkloads,
 } from "../../charts/changes";
+import { isController } from "../../charts/containers";
 import { helmBinary } from "../../charts/helm";
+import { describeMissingKind, isDefinedInRun } from "../../charts/kinds";
 import { hookEventsOf, isCustomResource, nameOf } from "../../charts/objects";
 import { hasEdits } from "../../charts/post-render";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
-import { releasedObjects } from "../../kinds/release-objects/manifest";
-import { lastDeployed, wasApplied } from "../../kinds/release-objects/record";
+import type { Released } from "../../kinds/release-objects/manifest";
 import { getFrom } from "../../../kubernetes/live/api/helm-records";
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
 import { Resources, within } from "../../kinds/release-objects/resources";
@@ -30,6 +30,7 @@ import type { ReleaseInspection } from "../../upgrade/inspect";
 import { differingKeys, leavesOf, sameVersions } from "../../upgrade/versions";
 import { hasClaims, versionsIn } from "../../upgrade/record";
 import { withApi } from "../with-api";
+import { compareNext } from "./next-revision";
 import { type DeclaredChart, masked, RenderError, renderNext } from "./render";
 
 type Declared = ReleaseObjectsInputs & DeclaredChart;
@@ -63,10 +64,33 @@ export async function installationRefusals(declared: Declared): Promise<string[]
   const answers =
     !isUnknown(declared.kubeconfig) &&
     (await ask(declared, (api) => getFrom(api)("/api", "application/json"), false));
-  return renderNext(
-    answers ? declared : { ...declared, kubeconfig: UNKNOWN as string },
-    false,
-  ).then(() => [], asRefusal);
+  const reachable = answers ? declared : { ...declared, kubeconfig: UNKNOWN as string };
+  return renderNext(reachable, false).then(
+    ({ objects }) =>
+      answers
+        ? ask(declared, (api) => missingKinds(new Resources(api), objects, declared), [])
+        : missingKinds(undefined, objects, declared),
+    asRefusal,
+  );
+}
+
+/** One refusal for each kind. @param resources undefined for a cluster that does not exist yet */
+async function missingKinds(
+  resources: Resources | undefined,
+  objects: readonly Released[],
+  { namespace, chart }: Declared,
+): Promise<string[]> {
+  const examples = new Map(
+    objects.map((object) => [`${object.apiVersion}/${object.kind}`, object]),
+  );
+  const refusals = [...examples.values()].map(async (object) => {
+    if (isCustomResource(object) && isDefinedInRun(object, chart.definedKinds)) return [];
+    const isKnown = resources
+      ? (await resources.placeOf(object, namespace)) !== undefined
+      : !isCustomResource(object);
+    return isKnown ? [] : [masked(describeMissingKind(object), chart)];
+  });
+  return (await Promise.all(refusals)).flat();
 }
 
 function isChanged(
@@ -136,13 +160,9 @@ async function inspectRevision(
   newest: StoredRelease,
   declared: Declared,
 ): Promise<ReleaseInspection> {
-  const { release, namespace, chart, versions } = declared;
-  const base = wasApplied(newest)
-    ? newest
-    : ((await lastDeployed(getFrom(api), namespace, release)) ?? newest);
-  const olds = releasedObjects(base.manifest, release, namespace);
-  const { objects, hooks, doubt } = await renderNext(declared, true);
-  const changes = objectChanges(olds, objects, namespace);
+  const { release, chart, versions } = declared;
+  const next = await compareNext(api, newest, declared);
+  const { base, olds, changes, objects, hooks, doubt, recreated, restarted } = next;
   const resources = new Resources(api);
   const refused = (
     await Promise.all(changes.map((one) => apiRefusal(api, resources, one, declared)))
@@ -165,15 +185,29 @@ async function inspectRevision(
     ...(doubt === undefined ? [] : [`Helm would refuse this at present: ${doubt}`]),
     ...(mayPass ? refused : []),
   ];
+  const details = [
+    ...describeObjectChanges(changes),
+    ...recreated.map(
+      ({ object }) =>
+        `${nameOf(object)} cannot be changed in place, so it is stopped and recreated; its claims stay`,
+    ),
+    ...restarted.map(({ object }) => `${nameOf(object)} restarts for its new configuration`),
+  ];
   return {
-    details: describeObjectChanges(changes).map((line) => `${release}: ${masked(line, chart)}`),
+    details: details.map((line) => `${release}: ${masked(line, chart)}`),
     warnings: warnings.map((text) => `releases.${release}: ${text}`),
-    refusals: mayPass ? [] : refused,
-    replaced: replacedWorkloads(changes),
+    refusals: [...(await missingKinds(resources, objects, declared)), ...(mayPass ? [] : refused)],
+    replaced: [
+      ...replacedWorkloads(changes),
+      ...[...recreated, ...restarted].map(({ object }) => object.metadata.name),
+    ],
   };
 }
 
-/** Tries a change in a dry run. Custom resources are left out, since their CRD may change in the same run. */
+/**
+ * Tries a change in a dry run. Custom resources are left out, since their CRD may change in the same run. A workload only has to be
+ * valid as a new one, since it can be recreated.
+ */
 async function apiRefusal(
   api: KubernetesApi,
   resources: Resources,
@@ -185,7 +219,7 @@ async function apiRefusal(
   const object = within(next, place);
   try {
     await api.request(
-      old === undefined
+      old === undefined || isController(next)
         ? {
             method: "POST",
             path: place.path.replace(/\/[^/]+$/, "?dryRun=All"),
@@ -202,10 +236,7 @@ async function apiRefusal(
     return [];
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error;
-    const isAboutClaim =
-      old !== undefined &&
-      (next.kind === "PersistentVolumeClaim" ||
-        /updates to statefulset spec|volumeClaimTemplates/.test(error.message));
+    const isAboutClaim = old !== undefined && next.kind === "PersistentVolumeClaim";
     // Another release may give up a port, and a webhook may refuse only the dry run.
     if (
       ![400, 422, ...(isAboutClaim ? [403] : [])].includes(error.status) ||

@@ -1,0 +1,22 @@
+import type { Session } from "../../../provider/kind";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import { getFrom } from "../../kubernetes/live/api/helm-records";
+import { helmBinary } from "../charts/helm";
+import { newestRevision } from "../kinds/release-objects/record";
+import { compareNext } from "../live/chart/next-revision";
+import { deleteWorkload } from "../live/chart/recreate";
+import type { DeclaredChart } from "../live/chart/render";
+import { markForRestart } from "../live/chart/restart";
+
+/** What the next revision of a chart needs, and Helm does not do. It comes between the backup and Helm. */
+export async function prepareChart(
+  session: Pick<Session, "signal" | "progress">,
+  api: KubernetesApi,
+  declared: DeclaredChart,
+): Promise<void> {
+  const newest = await newestRevision(getFrom(api), declared);
+  if (newest === undefined || helmBinary() === undefined) return;
+  const { recreated, restarted } = await compareNext(api, newest, declared);
+  for (const workload of restarted) await markForRestart(api, workload);
+  for (const workload of recreated) await deleteWorkload(session, api, workload);
+}

@@ -1,0 +1,62 @@
+/** Makes way for a workload whose selector or claim templates change, which Helm then creates again. */
+import type { Session } from "../../../../provider/kind";
+import { poll } from "../../../../provider/poll";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import type { Fields } from "../../../kubernetes/live/api/fields";
+import { at, listAt, nameOf } from "../../charts/objects";
+import type { LiveWorkload } from "./next-revision";
+
+type Progress = Pick<Session, "signal" | "progress">;
+
+/** How long the controllers may take, besides the grace period of the pods. */
+const controllerSeconds = 60;
+
+const mergePatch = { method: "PATCH", type: "application/merge-patch+json" } as const;
+
+/** Returns when its pods have ended, so that their volumes never have two writers. Its claims stay. */
+export async function deleteWorkload(
+  session: Progress,
+  api: KubernetesApi,
+  workload: LiveWorkload,
+): Promise<void> {
+  const { object, place, live } = workload;
+  if (object.kind === "StatefulSet") await disownClaims(session, api, workload);
+  session.progress(`waiting for the old pods of ${nameOf(object)} to end`);
+  await api.request({ method: "DELETE", path: `${place.path}?propagationPolicy=Foreground` });
+  const grace = Number(at(live, "spec.template.spec.terminationGracePeriodSeconds"));
+  const seconds = grace + controllerSeconds;
+  const isGone = await poll(session, seconds, async () =>
+    (await api.request({ method: "GET", path: place.path })) === undefined ? true : undefined,
+  );
+  if (!isGone)
+    throw new Error(
+      `the old pods of ${nameOf(object)} have not ended after ${seconds} s; bring their node back, and run \`npx croft up\` again`,
+    );
+}
+
+/** With `whenDeleted: Delete`, a StatefulSet owns its claims. Its controller gives up only those of pods that exist. */
+async function disownClaims(
+  session: Progress,
+  api: KubernetesApi,
+  { object, place, live }: LiveWorkload,
+): Promise<void> {
+  const persistentVolumeClaimRetentionPolicy = { whenDeleted: "Retain", whenScaled: "Retain" };
+  const body = { spec: { persistentVolumeClaimRetentionPolicy } };
+  await api.request({ ...mergePatch, path: place.path, body });
+  const isObserved = await poll(session, controllerSeconds, async () => {
+    const now = await api.request<Fields>({ method: "GET", path: place.path });
+    return at(now, "status.observedGeneration") === at(now, "metadata.generation") || undefined;
+  });
+  if (!isObserved)
+    throw new Error(
+      `${nameOf(object)} was not recreated, since its controller does not respond; see \`npx croft status\``,
+    );
+  const claims = `/api/v1/namespaces/${place.namespace}/persistentvolumeclaims`;
+  for (const claim of listAt(await api.request({ method: "GET", path: claims }), "items")) {
+    const owners = listAt(claim, "metadata.ownerReferences");
+    const ownerReferences = owners.filter(({ uid }) => uid !== at(live, "metadata.uid"));
+    if (ownerReferences.length === owners.length) continue;
+    const path = `${claims}/${String(at(claim, "metadata.name"))}`;
+    await api.request({ ...mergePatch, path, body: { metadata: { ownerReferences } } });
+  }
+}
