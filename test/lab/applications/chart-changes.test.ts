@@ -129,17 +129,11 @@ test("a changed ConfigMap or Secret restarts its pods once, and a generated pass
   edit({ signups: "invited", checksum: true, password: "present" });
   await site.up();
   expect([await inStore("printenv PASSWORD"), await starts()]).toEqual(["present", [3, 2]]);
-  expect(await site.preview()).toEqual([]);
-});
 
-test("a configuration on which the pod crashes fails the run with its log, and can be undone", async () => {
   edit({ checksum: false });
   await site.up();
-  edit({ signups: "broken" });
-  expect((await site.tryUp()).output).toMatch(/notes does not start[^]*unknown mode/);
-  edit({ signups: "open" });
-  await site.up();
-  expect([await inNotes("printenv SIGNUPS"), await starts()]).toEqual(["open", [5, 2]]);
+  expect(await starts()).toEqual([4, 2]);
+  expect(await site.preview()).toEqual([]);
 });
 
 test("other claim templates recreate a StatefulSet on its claims, and a renamed one is refused", async () => {
@@ -149,7 +143,7 @@ test("other claim templates recreate a StatefulSet on its claims, and a renamed 
   edit({ template: "data", size: "200Mi" });
   expect(await preview()).toContain("StatefulSet store cannot be changed in place");
   await site.up();
-  expect([await claims(), await starts()]).toEqual([before, [5, 3]]);
+  expect([await claims(), await starts()]).toEqual([before, [4, 3]]);
 });
 
 test("a chart with other selectors is recreated after its backup, and can be rolled back", async () => {
@@ -160,7 +154,7 @@ test("a chart with other selectors is recreated after its backup, and can be rol
   expect(output).toContain("backed up first");
   expect(output).toContain("Deployment notes cannot be changed in place");
   await site.up();
-  expect([await claims(), await starts()]).toEqual([before, [6, 4]]);
+  expect([await claims(), await starts()]).toEqual([before, [5, 4]]);
   expect(await site.preview()).toEqual([]);
 
   await inStore("sh -c 'echo new >/data/row'");
@@ -174,5 +168,14 @@ test("a route without its CRD is refused until it is turned off", async () => {
   edit({ route: true });
   expect(await refusal()).toMatch(/HTTPRoute notes cannot be created[^]*give the release a `page`/);
   edit({ route: undefined });
+  expect(await site.preview()).toEqual([]);
+});
+
+test("a configuration on which the pod crashes fails the run with its log, and can be undone", async () => {
+  edit({ signups: "broken" });
+  expect((await site.tryUp()).output).toMatch(/notes does not start[^]*unknown mode/);
+  edit({ signups: "open" });
+  await site.up();
+  expect(await inNotes("printenv SIGNUPS")).toBe("open");
   expect(await site.preview()).toEqual([]);
 });

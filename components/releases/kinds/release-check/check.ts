@@ -2,7 +2,7 @@ import type { Session } from "../../../../provider/kind";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
 import { containersOf, type Pod } from "../../../kubernetes/live/pods/pod";
-import { readRestarts, restartMarked } from "../../live/chart/restart";
+import { readRestarts, removeMark, restartMarked } from "../../live/chart/restart";
 import { withApi } from "../../live/with-api";
 import { checkEdit } from "../../upgrade/edits";
 import { finishUpgrade } from "../../upgrade/finish";
@@ -56,10 +56,11 @@ async function restartChart(session: Session, inputs: ReleaseCheckInputs): Promi
   const { kubeconfig, namespace, restartSeconds } = inputs;
   if (restartSeconds === undefined) return;
   const marked = await withApi(kubeconfig, (api) => restartMarked(api, inputs));
-  if (marked.length > 0)
-    await awaitReady(session, inputs, restartSeconds, (api) =>
-      readRestarts(api, marked, namespace),
-    );
+  if (marked.length === 0) return;
+  await awaitReady(session, inputs, restartSeconds, (api) => readRestarts(api, marked, namespace));
+  await withApi(kubeconfig, (api) =>
+    Promise.all(marked.map((workload) => removeMark(api, workload))),
+  );
 }
 
 function awaitUpgraded(session: Session, inputs: ReleaseCheckInputs): Promise<NewPods> {

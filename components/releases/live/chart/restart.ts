@@ -38,6 +38,11 @@ export async function restartMarked(api: KubernetesApi, named: Named): Promise<L
   return marked;
 }
 
+/** Helm may remove the copy with the other annotations of a template, and the mark would then restart its pods again. */
+export async function removeMark(api: KubernetesApi, workload: LiveWorkload): Promise<void> {
+  await patch(api, workload, { metadata: { annotations: { [annotation]: null } } });
+}
+
 const markOf = ({ live }: LiveWorkload) => annotationsOf(live)[annotation];
 
 export async function readRestarts(
