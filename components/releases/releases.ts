@@ -212,7 +212,7 @@ export class Releases extends pulumi.ComponentResource {
               revisionName(plan.namespace, revision),
             ),
             timeoutSeconds: !isChart && timeout,
-            ...(isChart && { restartSeconds: timeout }),
+            restartSeconds: isChart && timeout,
             upgrade: collapsed(upgrade),
             secrets,
           },

@@ -54,7 +54,7 @@ async function awaitPods(
 
 async function restartChart(session: Session, inputs: ReleaseCheckInputs): Promise<void> {
   const { kubeconfig, namespace, restartSeconds } = inputs;
-  if (restartSeconds === undefined) return;
+  if (!restartSeconds) return;
   const marked = await withApi(kubeconfig, (api) => restartMarked(api, inputs));
   if (marked.length === 0) return;
   await awaitReady(session, inputs, restartSeconds, (api) => readRestarts(api, marked, namespace));

@@ -12,8 +12,8 @@ export interface ReleaseCheckInputs {
   readonly revision: string;
   /** How long to wait for the pods; false for a chart, since Helm has waited. */
   readonly timeoutSeconds: number | false;
-  /** How long to wait for the pods of a chart that restart for their configuration. @default absent: it is no chart */
-  readonly restartSeconds?: number;
+  /** How long to wait for the pods of a chart that restart for their configuration; false for a release from images. */
+  readonly restartSeconds: number | false;
   /** Declared false. A read finds whether the last revision has yet to pass, or an upgrade was interrupted or has failed. */
   readonly unfinished: boolean | "unknown";
   /** A change of them is an upgrade. */
