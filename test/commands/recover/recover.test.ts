@@ -46,7 +46,13 @@ const needed = {
   "stacks/home.yaml": inventory,
   "package.json": '{ "dependencies": { "croft": "file:../croft-1.tgz" } }',
 };
-const others = { "taxes.txt": "", "lib/unused.ts": "", "app/.env": "", "films/Dockerfile": "" };
+const others = {
+  "taxes.txt": "",
+  "lib/unused.ts": "",
+  "app/.env": "",
+  "films/Dockerfile": "FROM scratch",
+  "films/trailer.mkv": "",
+};
 
 /** A backup server, and a project whose states it takes. */
 async function setUp() {
@@ -55,7 +61,7 @@ async function setUp() {
   writeFiles(project, { ...needed, ...others });
   symlinkSync("../outside.yaml", join(project, "linked.yaml"));
   chmodSync(join(project, "app/run"), 0o755);
-  truncateSync(join(project, "films/Dockerfile"), 40 * 2 ** 20);
+  truncateSync(join(project, "films/trailer.mkv"), 40 * 2 ** 20);
   const declared = smallSite(`backups: { to: "nas:/srv/backups" }\n${inventory}`);
   const site = {
     ...declared,

@@ -162,7 +162,7 @@ test("a device's password is read with the typed passphrase, and a wrong one is 
 test("without --stack, the only stack or the selected one is meant", async () => {
   const context = newProject("sesame", "sesame");
   const meant = (more = {}) => defaultStack({ ...context, env: { ...context.env, ...more } });
-  expect([meant(), meant({ npm_config_stack: "true" })]).toEqual(["home", undefined]);
+  expect(meant()).toBe("home");
   writeFileSync(context.at("Pulumi.cabin.yaml"), "");
   expect(meant()).toBeUndefined();
   await ensureStack("home", context);

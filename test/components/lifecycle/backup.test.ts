@@ -93,7 +93,7 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
       "an interrupted restore, rollback, move or import has left page stopped",
     );
     on(/^/);
-    await sh("echo web >backups/held/page");
+    await sh("echo web page/killed >backups/held/page");
     await site.resume();
     expect(cluster.state).toBe("0 2 command");
     await bringBack();

@@ -220,7 +220,9 @@ describe("the folder", () => {
     const failure = new Error("no answer");
     const failing: Reader = {
       probe: (access, script) =>
-        script.vars?.["mount_path"] ? Promise.reject(failure) : session.probe(access, script),
+        String(script.vars?.["request"]).includes("hiddenAt")
+          ? Promise.reject(failure)
+          : session.probe(access, script),
     };
     await expect(guard.refuse!(failing, declared, live)).rejects.toBe(failure);
   });

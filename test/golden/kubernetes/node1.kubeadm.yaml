@@ -30,7 +30,36 @@ apiServer:
     - api.small.internal
   extraArgs:
     - name: encryption-provider-config
-      value: /etc/kubernetes/pki/decrypting.conf
+      value: /etc/kubernetes/pki/encrypting.conf
+    - name: audit-log-path
+      value: /var/log/kubernetes/audit/audit.log
+    - name: audit-log-maxage
+      value: "30"
+    - name: audit-log-maxbackup
+      value: "10"
+    - name: audit-log-maxsize
+      value: "100"
+    - name: audit-log-compress
+      value: "true"
+    - name: audit-policy-file
+      value: /etc/kubernetes/pki/audit-policy.yaml
+    - name: profiling
+      value: "false"
+    - name: service-account-extend-token-expiration
+      value: "false"
+  extraVolumes:
+    - name: audit-log
+      hostPath: /var/log/kubernetes/audit
+      mountPath: /var/log/kubernetes/audit
+      pathType: DirectoryOrCreate
+controllerManager:
+  extraArgs:
+    - name: profiling
+      value: "false"
+scheduler:
+  extraArgs:
+    - name: profiling
+      value: "false"
 etcd:
   local:
     extraArgs:

@@ -60,11 +60,9 @@ export class CheckoutCopy {
   }
 }
 
-/** The lab's site, with the folder that a twin's hosts share in place of the CephFS. It has no `defaults`, as older inventories. */
+/** The lab's site, with the folder that a twin's hosts share in place of the CephFS. */
 function withoutCeph(inventory: string): string {
   const document = parseDocument(inventory);
-  document.delete("defaults");
-  document.setIn(["kubernetes", "hardened"], true);
   document.delete("storage");
   document.deleteIn(["classes", "node", "roles", 2]);
   for (const host of ["node1", "node2", "node3"]) document.deleteIn(["hosts", host, "disks"]);
