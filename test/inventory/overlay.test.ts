@@ -165,10 +165,7 @@ test("a host called constructor that only the overlay has is ignored", () => {
 
 test("syntax faults of both files are reported together", () => {
   const faults = faultsOf(edited([["site: home", "site: *home"]]), over("hosts: *all\n"));
-  expect(faults.map((line) => line.split(": ")[0])).toEqual([
-    "site.yaml:1:7 site",
-    "overlay.yaml:1:8 hosts",
-  ]);
+  expect(faults.map((line) => line.split(": ")[0])).toEqual(["site.yaml:1:7", "overlay.yaml:1:8"]);
 });
 
 test("a private address beside a router is warned of, unless it is the overlay's", () => {
