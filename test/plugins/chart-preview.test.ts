@@ -16,7 +16,7 @@ kind: Secret
 metadata: { name: wiki }
 data:
   token: {{ .Values.token | b64enc }}
-  kept: {{ dig "data" "kept" (randAlphaNum 20 | b64enc) (lookup "v1" "Secret" "default" "wiki") }}
+  kept: {{ dig "data" "kept" (randAlphaNum 20 | b64enc) (lookup "v1" "Secret" "wiki" "wiki") }}
   forgotten: {{ randAlphaNum 20 | b64enc }}
 {{- with .Values.size }}
 ---
@@ -27,7 +27,7 @@ spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: {{ . }} 
 {{- end }}
 `;
 
-const map = "/api/v1/namespaces/default/configmaps/wiki";
+const map = "/api/v1/namespaces/wiki/configmaps/wiki";
 
 describe.runIf(has("engine", "controlPlane"))("a chart", { timeout: 300_000 }, () => {
   let site: ChartSite;
@@ -131,7 +131,7 @@ describe.runIf(has("engine", "controlPlane"))("a chart", { timeout: 300_000 }, (
     declare({ replicas: 0 });
     expect(await site.project.up()).toContain("spec.template.spec.hostname");
     expect(
-      await site.plane.request("GET", "/apis/apps/v1/namespaces/default/deployments/web"),
+      await site.plane.request("GET", "/apis/apps/v1/namespaces/failing/deployments/web"),
     ).not.toHaveProperty("spec.template.spec.hostname");
   });
 

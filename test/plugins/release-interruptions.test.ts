@@ -83,7 +83,7 @@ describe.runIf(has("engine", "controlPlane"))("one run", { timeout: 600_000 }, (
       "spec.template.spec.containers[0].env",
       Object.entries(words).map(([name, value]) => ({ name, value })),
     );
-    expect(await get("/api/v1/namespaces/default/configmaps/own")).toHaveProperty("data", words);
+    expect(await get("/api/v1/namespaces/own/configmaps/own")).toHaveProperty("data", words);
     // This also shows a revision that has not been checked.
     expect(await site.project.preview()).toEqual([]);
   }
