@@ -68,9 +68,16 @@ const localNetworks = [
 /** Linux's default, with which a host's own packets arrive. */
 const hostTtl = 64;
 
-const ttlRule = `OUTPUT -t mangle -m cgroup --path kubepods.slice -m addrtype --dst-type UNICAST -j TTL --ttl-set ${hostTtl - 1}`;
+const ttlRule = (cgroup: string) =>
+  `OUTPUT -t mangle -m cgroup --path ${cgroup} -m addrtype --dst-type UNICAST -j TTL --ttl-set ${hostTtl - 1}`;
 
-/** By path, the files of a host that give the pods in its own network the TTL of the others. */
+/** Beside cgroup v1, this is the hierarchy that iptables matches. */
+const unified = "/sys/fs/cgroup/unified";
+
+/**
+ * By path, the files of a host that give the pods in its own network the TTL of the others. The rule needs their cgroup to exist. It is
+ * a slice with cgroup v2, and a folder of the kubelet's with v1.
+ */
 export const hostNetworkFiles = {
   "/usr/lib/systemd/system/kubepods.slice.d/twin.conf": "[Unit]\nWants=twin-pods.service\n",
   "/usr/lib/systemd/system/twin-pods.service": `[Unit]
@@ -81,8 +88,21 @@ After=kubepods.slice
 [Service]
 Type=oneshot
 RemainAfterExit=yes
-ExecStart=/usr/sbin/iptables --wait -A ${ttlRule}
-ExecStop=-/usr/sbin/iptables --wait -D ${ttlRule}
+ExecStart=/usr/sbin/iptables --wait -A ${ttlRule("kubepods.slice")}
+ExecStop=-/usr/sbin/iptables --wait -D ${ttlRule("kubepods.slice")}
+`,
+  "/usr/lib/systemd/system/multi-user.target.d/twin-pods.conf":
+    "[Unit]\nWants=twin-pods-v1.service\n",
+  "/usr/lib/systemd/system/twin-pods-v1.service": `[Unit]
+Description=The twin's mark on packets from pods in the host's network, with cgroup v1
+ConditionPathIsDirectory=${unified}
+Before=kubelet.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/usr/bin/mkdir -p ${unified}/kubepods
+ExecStart=/usr/sbin/iptables --wait -A ${ttlRule("kubepods")}
 `,
 };
 
