@@ -41,7 +41,10 @@ data: { word: {{ required "no word" .Values.word }} }`,
     const declare = (releases: object) => {
       const document = stackDocument("lab");
       const kubernetes = { ...(document["kubernetes"] as object), parallelReleases: 1 };
-      const site = siteOf({ ...document, kubernetes, releases });
+      const declared = siteOf({ ...document, kubernetes, releases });
+      // The hosts do not exist, so they can neither be asked nor make a backup.
+      const hosts = declared.hosts.map((host) => ({ ...host, state: "offline" as const }));
+      const site = { ...declared, hosts, backups: undefined };
       const args = { site, artifacts: everyArtifact(site), kubeconfig: plane.kubeconfig() };
       write("args.json", JSON.stringify(args));
     };
@@ -66,7 +69,7 @@ data: { word: {{ required "no word" .Values.word }} }`,
     const { code, output } = await project.run([...up, "--continue-on-error"]);
     expect(code).not.toBe(0);
     expect(output).toMatch(/Release \(releases-bad\):\s+error: .*no word/s);
-    expect(await installed()).toEqual(["one", "two"]);
+    expect(await installed(), output).toEqual(["one", "two"]);
   },
   600_000,
 );

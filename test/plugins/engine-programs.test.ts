@@ -80,7 +80,7 @@ test.runIf(has("engine", "controlPlane"))(
 
     const secret = "/api/v1/namespaces/wiki/secrets/db-environment";
     await plane.request("PATCH", secret, { stringData: { WORD: "sesame-by-hand" } });
-    await plane.request("PATCH", "/api/v1/namespaces/default/configmaps/own", {
+    await plane.request("PATCH", "/api/v1/namespaces/own/configmaps/own", {
       data: { word: "other" },
     });
     // Each of these would meet a field that the API does not let change.
@@ -97,13 +97,14 @@ test.runIf(has("engine", "controlPlane"))(
     const shown = await project.pulumi("preview", "--diff");
     expect(shown).toMatch(/memory *: "1Gi" => "2Gi"/);
     expect(shown).toContain("Secret wiki/db-environment data.WORD");
-    expect(shown).toContain("ConfigMap default/own data.word");
+    expect(shown).toContain("ConfigMap own/own data.word");
     said.push(shown, await project.up(), project.stateText());
     expect(await project.preview()).toEqual([]);
     expect((await plane.request("GET", secret))["data"]).toEqual({ WORD: btoa("sesame-two") });
-    expect(
-      await plane.request("GET", "/api/v1/namespaces/default/secrets/own-secrets"),
-    ).toHaveProperty("data.word", btoa(generatedSecret("sesame-seed", "own.word")));
+    expect(await plane.request("GET", "/api/v1/namespaces/own/secrets/own-secrets")).toHaveProperty(
+      "data.word",
+      btoa(generatedSecret("sesame-seed", "own.word")),
+    );
     expect(said.join()).not.toMatch(new RegExp(`sesame|${btoa("sesame")}`));
   },
   600_000,

@@ -24,6 +24,8 @@ export const kind: Kind<ReleaseCheckInputs> = {
     upgrade: "silent",
     secrets: "silent",
   },
+  // With --continue-on-error, the engine checks these inputs after Helm has failed, and only then skips the step.
+  optional: ["revision"],
   onlyChecks: true,
   id: ({ release }) => release,
   internal: ["versions", "revision", "unfinished"],
