@@ -31,6 +31,7 @@ import { withEnforcers } from "./topics/enforcers";
 import { jobs } from "./topics/jobs";
 import { operationNotes, operationQuestions } from "./topics/operations";
 import { withPods } from "./topics/pods";
+import { withRevisions } from "./topics/revisions";
 import { ups } from "./topics/ups";
 import { volumes } from "./topics/volumes";
 
@@ -41,7 +42,7 @@ const topics = {
   mesh,
   services,
   addresses,
-  cluster: withEnforcers(withPods(cluster)),
+  cluster: withEnforcers(withRevisions(withPods(cluster))),
   storage,
   volumes,
   pages,
@@ -98,9 +99,9 @@ export function timeoutsOf(survey: Survey): Probe[] {
   ];
 }
 
-/** The names of the releases whose pods or web apps would be reported. */
+/** The names of the releases whose pods, web apps or last change would be reported. */
 export function failingReleases(survey: Survey): string[] {
-  const names = Object.entries({ cluster, pages })
+  const names = Object.entries({ cluster: withRevisions(cluster), pages })
     .flatMap(([name, { judge }]) => verdictOf(name, judge, survey).problems)
     .flatMap(({ release, unlisted }) => (unlisted || release === undefined ? [] : release));
   return [...new Set(names)];

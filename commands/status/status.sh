@@ -87,6 +87,16 @@ report_jobs() {
   fact jobs "$found"
 }
 
+# Fact `revisions`: a line for each of Helm's records that no later one has replaced.
+report_revisions() {
+  on_node
+  own_server
+  fields="{.metadata.namespace}|{.metadata.labels.name}|{.metadata.labels.version}|{.metadata.labels.status}|{.metadata.annotations.$checked}"
+  found=$(timeout "$seconds" kubectl --server "https://$server" get secrets -A -l 'owner=helm,status!=superseded' \
+    -o "jsonpath={range .items[*]}$fields{'\n'}{end}")
+  fact revisions "$found"
+}
+
 # Fact `evictions`: a line for each event of a kubelet about one.
 report_evictions() {
   on_node

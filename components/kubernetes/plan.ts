@@ -9,7 +9,7 @@ import {
 } from "../../inventory/site";
 import { planForwarding } from "../dns/servers";
 import { interfaceOf, meshMtu } from "../mesh/plan";
-import { dataStopSeconds } from "./live/pods/stopping";
+import { dataStopSeconds, longestStopSeconds } from "./live/pods/stopping";
 import { renderCorefile } from "./corefile";
 import type { Flags } from "./hardening";
 import { reservedMemoryMiB } from "./reserved-memory";
@@ -133,8 +133,10 @@ function planCertificateNames(site: Site): string[] {
   return [...new Set([apiName(site), ...apiAddresses])].sort();
 }
 
-/** How long a node that shuts down waits for its pods: the longest stop timeout of the site's containers. */
+/** How long a node that shuts down waits for its pods: the longest stop timeout of the site's containers and charts. */
 export function siteStopSeconds({ releases }: Site): number {
   const containers = releases.flatMap(({ programs = [] }) => programs);
-  return Math.max(dataStopSeconds, ...containers.map(({ stopSeconds }) => stopSeconds));
+  const charts = releases.flatMap(({ rendering }) => rendering?.facts ?? []);
+  const longest = Math.max(...[...containers, ...charts].map(({ stopSeconds }) => stopSeconds));
+  return Math.min(Math.max(dataStopSeconds, longest), longestStopSeconds);
 }

@@ -33,6 +33,12 @@ import { versionsOf } from "./upgrade/versions";
 
 const helmType = "kubernetes:helm.sh/v3:Release";
 
+/** Undefined rather than false, as in the state of such a chart. */
+const skipsWait = (isTakenOver: pulumi.Input<boolean>) =>
+  pulumi
+    .output(isTakenOver)
+    .apply((isKept) => (isKept ? undefined : true)) as pulumi.Output<boolean>;
+
 export interface ReleasesArgs {
   readonly provider: Provider;
   readonly clusterName: string;
@@ -136,6 +142,7 @@ export class Releases extends pulumi.ComponentResource {
           ? undefined
           : new ChartParts(resourceName, release, args, this);
       const chartInputs = chart?.inputs(secrets);
+      const secretsDigest = chart?.secretsDigest(secretValues);
       const needs = [
         ...base,
         ...(built ? [built] : []),
@@ -158,10 +165,12 @@ export class Releases extends pulumi.ComponentResource {
           versions,
           upgrade: collapsed(upgrade),
           chart: chartInputs ?? false,
+          ...(secretsDigest && { secretsDigest }),
           confidential: plan.secretsOf === undefined && mentionsIn(plan.values).length > 0,
         },
         { parent: this, dependsOn: turn?.begun ?? needs },
       );
+      const isTakenOver = chart?.isTakenOver(objects, { values, versions }, secrets) ?? false;
       const urn = pulumi.createUrn(resourceName, helmType, this);
       const installation = {
         resourceName,
@@ -193,6 +202,7 @@ export class Releases extends pulumi.ComponentResource {
         timeout,
         // The plugin cannot end Helm's wait at a failure, so the ReleaseCheck waits instead.
         ...(!isChart && { skipAwait: true }),
+        ...(chartInputs?.helmWaits === false && { skipAwait: skipsWait(isTakenOver) }),
         // A second attempt to install finds the name taken by the first. Helm reuses only the name of a failed release.
         replace: true,
       };
@@ -211,8 +221,10 @@ export class Releases extends pulumi.ComponentResource {
             revision: helm.status.revision.apply((revision) =>
               revisionName(plan.namespace, revision),
             ),
-            timeoutSeconds: !isChart && timeout,
-            restartSeconds: isChart && timeout,
+            isChart,
+            timeoutSeconds: timeout,
+            isTakenOver,
+            ...(secretsDigest && { secretsDigest }),
             upgrade: collapsed(upgrade),
             secrets,
           },
@@ -221,7 +233,7 @@ export class Releases extends pulumi.ComponentResource {
       const installed = installations.add(installation, objects, (more) => {
         const helm = new HelmRelease(resourceName, inputs, { ...options, ...more });
         const checks = release === undefined ? [] : [checkAfter(helm)];
-        return { helm, checks, ready: isChart ? helm : checks[0]! };
+        return { helm, checks, ready: checks[0] ?? helm };
       });
       chart?.keepSecretsOf(installed.helm);
       made.set(plan.name, installed.helm);

@@ -15,7 +15,7 @@ import {
 } from "./render/mounts";
 import { renderProbes } from "./render/probes";
 import { filled, literally, type RenderContext, type Values } from "./render/values";
-import { mentionOf, mentionsIn } from "./secrets/secrets";
+import { mentionOf, mentionsIn, ownSecretOf } from "./secrets/secrets";
 
 /** The values of charts/programs, which refer to secrets but contain none. `texts` are the contents of Secrets, by name. */
 export function renderContainers(containers: readonly Container[], context: RenderContext): Values {
@@ -38,7 +38,7 @@ export function renderContainers(containers: readonly Container[], context: Rend
 /** The values of charts/programs for the Secret of another chart. */
 export function renderSecret(release: string, names: readonly string[]): Values {
   const texts = Object.fromEntries(names.map((name) => [name, mentionOf(name)]));
-  return filled({ texts: filled({ [`${release}-secrets`]: texts }) });
+  return filled({ texts: filled({ [ownSecretOf(release)]: texts }) });
 }
 
 /**

@@ -121,7 +121,12 @@ describe.runIf(has("engine", "controlPlane"))("a chart", { timeout: 300_000 }, (
   // Broken by: letting Helm patch from the last revision that has succeeded.
   test("loses the fields that a failed upgrade has added", async () => {
     const declare = (spec: object, pod: object = {}) => {
-      site.write("failing", { "web.yaml": deployment("web", "x.invalid/web:1", spec, pod) });
+      const metadata = { name: "after", annotations: { "helm.sh/hook": "post-upgrade" } };
+      site.write("failing", {
+        ...chartYaml("failing"),
+        "templates/web.yaml": deployment("web", "x.invalid/web:1", spec, pod),
+        "templates/hook.yaml": { apiVersion: "v1", kind: "ConfigMap", metadata },
+      });
       site.declare({ failing: { chart: "failing", timeout: "8s" } });
     };
     declare({ replicas: 0 });

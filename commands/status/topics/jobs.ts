@@ -47,7 +47,7 @@ const endOf = ({ status }: Listed) =>
     ({ type, status }) => status === "True" && ["Complete", "Failed"].includes(type),
   );
 
-/** The containers with a `schedule`. */
+/** The containers with a `schedule`, and the CronJobs of charts. */
 export const jobs: Topic = {
   questions: (site, host) =>
     host.roles.includes("control-plane") && scheduledJobs(site.releases).length > 0

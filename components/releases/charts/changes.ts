@@ -17,7 +17,7 @@ export interface ObjectChange {
 }
 
 /** @param namespace of an object that names none */
-export const objectKey = (object: Released, namespace: string) =>
+const objectKey = (object: Released, namespace: string) =>
   `${object.metadata.namespace || namespace} ${nameOf(object)}`;
 
 export function objectChanges(

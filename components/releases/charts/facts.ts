@@ -5,7 +5,8 @@ import { annotationsOf, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { ClaimRequest } from "../../volumes/schema";
 import type { Released } from "../kinds/release-objects/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
-import { chartContainersOf } from "./containers";
+import { chartContainersOf, isLasting } from "./containers";
+import { needsHelmsWait } from "./hooks";
 import { allowsDefinitions } from "./kinds";
 import {
   at,
@@ -54,6 +55,9 @@ export function factsOf(
     stopped: objects
       .filter(isDeclaredStopped)
       .map(({ kind, metadata }) => `${kind}/${metadata.name}`),
+    helmWaits: objects.some(needsHelmsWait),
+    cronJobs: cronJobsOf(objects),
+    stopSeconds: Math.max(0, ...objects.filter(isLasting).map(gracePeriodOf)),
     usesHostNetwork: objects.some((one) => podSpecOf(one)["hostNetwork"] === true),
     openPolicies: ofKind(objects, "NetworkPolicy")
       .filter((one) =>
@@ -73,6 +77,20 @@ export function factsOf(
     mayCreateCrds: objects.some(allowsDefinitions),
     apiVersions: [...new Set([...crds, ...objects.filter(isCrd)].flatMap(apiVersionsOf))],
   };
+}
+
+const gracePeriodOf = (workload: Released) =>
+  Number(podSpecOf(workload)["terminationGracePeriodSeconds"]) || 0;
+
+function cronJobsOf(objects: readonly Released[]): ChartFacts["cronJobs"] {
+  return ofKind(objects, "CronJob")
+    .filter((cronJob) => !isDeclaredStopped(cronJob) && hookEventsOf(cronJob) === "")
+    .filter((cronJob) => String(at(cronJob, "spec.timeZone") ?? "UTC").endsWith("UTC"))
+    .map((cronJob) => ({
+      name: cronJob.metadata.name,
+      ...(cronJob.metadata.namespace && { namespace: cronJob.metadata.namespace }),
+      schedule: String(at(cronJob, "spec.schedule")),
+    }));
 }
 
 /** A name becomes a folder before the API has validated it. */

@@ -33,6 +33,8 @@ export const isCrd = ({ kind }: Fields) => kind === "CustomResourceDefinition";
 export const hookEventsOf = (object: Released) =>
   String(annotationsOf(object)["helm.sh/hook"] ?? "");
 
+export const isPreUpgradeHook = (object: Released) => hookEventsOf(object).includes("pre-upgrade");
+
 /** Where an object of this kind has its pod's spec; undefined if it has none. */
 export function podPathOf(kind: unknown): string | undefined {
   if (kind === "Pod") return "spec";

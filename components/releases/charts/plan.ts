@@ -16,7 +16,7 @@ import { type ChartEdits, hasEdits } from "./post-render";
 /** What the provider needs to preview and prepare a change of a chart. */
 export interface ChartPlan extends Pick<
   ChartFacts,
-  "generated" | "stopped" | "privileges" | "nodePorts"
+  "generated" | "helmWaits" | "stopped" | "privileges" | "nodePorts"
 > {
   readonly source: ChartSource;
   readonly edits: ChartEdits;
@@ -66,6 +66,7 @@ export function planChart(
   const { source, facts } = release.rendering;
   const {
     generated = {},
+    helmWaits = true,
     stopped = [],
     privileges = [],
     nodePorts = [],
@@ -75,7 +76,7 @@ export function planChart(
   const secretsPlace =
     hasData && Object.keys(generated).length > 0 && secretsPlaceOf(site, release);
   return {
-    ...{ source, generated, stopped, privileges, nodePorts },
+    ...{ source, generated, helmWaits, stopped, privileges, nodePorts },
     edits: planEdits(site, sources, release),
     definedKinds: definedKinds(site, release),
     pulls: pullsOf(site, sources, release),

@@ -1,6 +1,7 @@
 import { type Document, isMap, isScalar, isSeq, parseAllDocuments } from "yaml";
 import { helmYaml } from "../../../inventory/helm-yaml";
 import { allAliases } from "../../../inventory/yaml-limits";
+import { sha256 } from "../../../provider/text";
 import { entryPointsOf, routerAnnotation, traefik } from "../../kubernetes/ingress-class";
 import {
   annotated,
@@ -17,6 +18,7 @@ import {
   containerLists,
   ingressClassOf,
   legacyClassAnnotation,
+  listAt,
   ofKind,
   podPathOf,
   podSpecOf,
@@ -149,20 +151,41 @@ function addLabel(workload: Released, release: string | undefined): boolean {
   return true;
 }
 
+const writerLabel = "croft.internal/writer";
+
 /**
- * A rolling update starts the new pod while the old one still writes to their claim. Several replicas share it in any case.
+ * A rolling update starts the new pod while the old one still writes to their claim, and so does an eviction or a silent node. All nodes
+ * have one OS, so the anti-affinity holds the successor back until that pod is gone. Several replicas share a claim in any case.
  * @returns whether it has changed the workload
  */
 function keepOneWriter(workload: Released): boolean {
-  const needsRecreate =
+  const template = podTemplateOf(workload);
+  const metadata = fieldsOf(template["metadata"]);
+  const labels = fieldsOf(metadata["labels"]);
+  const isOnlyWriter =
     workload.kind === "Deployment" &&
     Number(at(workload, "spec.replicas") ?? 1) <= 1 &&
-    at(workload, "spec.strategy.type") !== "Recreate" &&
     chartContainersOf(workload)
       .flatMap(({ mounts }) => mounts)
       .some((mount) => "claim" in mount && !mount.readOnly);
-  if (needsRecreate) Object.assign(fieldsOf(workload["spec"]), { strategy: { type: "Recreate" } });
-  return needsRecreate;
+  if (!isOnlyWriter || writerLabel in labels) return false;
+
+  // A name may be too long for a label.
+  const matchLabels = { [writerLabel]: sha256(workload.metadata.name).slice(0, 16) };
+  const pod = podSpecOf(workload);
+  const affinity = fieldsOf(pod["affinity"]);
+  const required = "requiredDuringSchedulingIgnoredDuringExecution";
+  const podAntiAffinity = {
+    ...fieldsOf(affinity["podAntiAffinity"]),
+    [required]: [
+      ...listAt(affinity, `podAntiAffinity.${required}`),
+      { topologyKey: "kubernetes.io/os", labelSelector: { matchLabels } },
+    ],
+  };
+  Object.assign(fieldsOf(workload["spec"]), { strategy: { type: "Recreate" } });
+  Object.assign(template, { metadata: { ...metadata, labels: { ...labels, ...matchLabels } } });
+  Object.assign(pod, { affinity: { ...affinity, podAntiAffinity } });
+  return true;
 }
 
 /** Whether one more constraint could leave a pod without a node. */

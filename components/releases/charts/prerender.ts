@@ -20,7 +20,7 @@ import { putWorkFile, workFolder } from "./work-folder";
 import type { ChartFacts, ChartSource, Rendering } from "./rendering";
 
 /** Raise it whenever the facts change, since they are cached. */
-const cacheVersion = 10;
+const cacheVersion = 11;
 
 /** It has the form of a generated secret, so that a chart's checks of its length pass. */
 export const secretPlaceholder = "5ec2e7".padEnd(32, "a");

@@ -110,6 +110,17 @@ export interface ChartFacts {
   readonly operated: readonly string[];
   /** Its workloads with no replicas, and its suspended CronJobs: "Deployment/web". */
   readonly stopped: readonly string[];
+  /** Whether it has a hook for which Helm itself has to wait for the pods. */
+  readonly helmWaits: boolean;
+  /** Those that are not suspended, and have their schedule in UTC. */
+  readonly cronJobs: readonly {
+    readonly name: string;
+    /** @default absent: the release's */
+    readonly namespace?: string;
+    readonly schedule: string;
+  }[];
+  /** The longest grace period of its pods; 0 if they declare none. */
+  readonly stopSeconds: number;
   readonly usesHostNetwork: boolean;
   /** Its NetworkPolicies with a rule that admits every source. */
   readonly openPolicies: readonly string[];

@@ -1,11 +1,13 @@
 /** A pod reads its ConfigMaps and Secrets when it starts, and Kubernetes does not restart it when they change. */
 import { isDeepStrictEqual } from "node:util";
 import { without } from "../../kubernetes/live/api/fields";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
+import { type Released, releasedObjects } from "../kinds/release-objects/manifest";
+import { ownSecretOf } from "../secrets/secrets";
 import { leavesOf } from "../upgrade/versions";
-import { type ObjectChange, objectKey } from "./changes";
+import type { ObjectChange } from "./changes";
 import { isController } from "./containers";
-import { at, podSpecOf, secretDataOf } from "./objects";
+import { at, nameOf, podSpecOf, secretDataOf } from "./objects";
 import type { GeneratedKeys } from "./rendering";
 
 /** The fields by which a pod refers to an object of each kind. */
@@ -21,6 +23,15 @@ export const refersTo = (podSpec: unknown, kind: string, name: unknown): boolean
   Object.entries(leavesOf(podSpec, "")).some(
     ([field, value]) => references[kind]!.test(field) && value === name,
   );
+
+/** Whether a workload uses a ConfigMap or Secret. @param namespace of an object that names none */
+function uses(workload: Released, object: Released, namespace: string): boolean {
+  const namespaceOf = ({ metadata }: Released) => metadata.namespace || namespace;
+  return (
+    namespaceOf(object) === namespaceOf(workload) &&
+    refersTo(podSpecOf(workload), object.kind, object.metadata.name)
+  );
+}
 
 /**
  * The workloads whose configuration changes, and whose pods Helm would leave running.
@@ -42,26 +53,35 @@ export function staleWorkloads(
       ? [object]
       : [];
   });
-  const withNewPods = changes.flatMap(({ old, next }) =>
-    next && !isDeepStrictEqual(at(old, "spec.template"), at(next, "spec.template"))
-      ? objectKey(next, namespace)
-      : [],
-  );
-  const namespaceOf = ({ metadata }: Released) => metadata.namespace || namespace;
+  const withNewPods = withNewTemplate(changes);
   return objects.filter(
     (workload) =>
-      isController(workload) &&
+      (isController(workload) || workload.kind === "Job") &&
       replacesAllPods(workload) &&
-      !withNewPods.includes(objectKey(workload, namespace)) &&
-      changed.some(
-        (object) =>
-          namespaceOf(object) === namespaceOf(workload) &&
-          refersTo(podSpecOf(workload), object.kind, object.metadata.name),
-      ),
+      !withNewPods.includes(workload) &&
+      changed.some((object) => uses(workload, object, namespace)),
   );
 }
 
+/** Of the next revision. */
+export const withNewTemplate = (changes: readonly ObjectChange[]): Released[] =>
+  changes.flatMap(({ old, next }) =>
+    next && !isDeepStrictEqual(at(old, "spec.template"), at(next, "spec.template")) ? next : [],
+  );
+
+/** The workloads that restart when the Secret `RELEASE-secrets` changes. */
+export function usersOfOwnSecret({ manifest, name, namespace }: StoredRelease): Released[] {
+  const secret = { apiVersion: "v1", kind: "Secret", metadata: { name: ownSecretOf(name) } };
+  return releasedObjects(manifest, name, namespace).filter(
+    (workload) =>
+      isController(workload) && replacesAllPods(workload) && uses(workload, secret, namespace),
+  );
+}
+
+export const describeRestart = (workload: Released) =>
+  `${nameOf(workload)} restarts for its new configuration`;
+
 /** With these strategies, the chart leaves restarts to its user. */
-const replacesAllPods = (workload: Released) =>
+export const replacesAllPods = (workload: object) =>
   at(workload, "spec.updateStrategy.type") !== "OnDelete" &&
   !at(workload, "spec.updateStrategy.rollingUpdate.partition");

@@ -2,7 +2,7 @@ import type { Container } from "./containers";
 import { parseSchedule, type Schedule } from "./schedule";
 import type { Release } from "../schema";
 
-/** A container with a `schedule`. Its CronJob has its name. */
+/** A container with a `schedule`, whose CronJob has its name, or a CronJob of a chart. */
 export interface ScheduledJob {
   readonly namespace: string;
   readonly name: string;
@@ -11,13 +11,18 @@ export interface ScheduledJob {
 
 /** The jobs of these releases, except those that `replicas: 0` has paused. */
 export function scheduledJobs(releases: readonly Release[]): ScheduledJob[] {
-  return releases.flatMap(({ namespace, programs = [] }) =>
-    programs.flatMap(({ name, schedule, replicas }) =>
-      schedule === undefined || replicas === 0
-        ? []
-        : { namespace, name, schedule: parseSchedule(schedule) as Schedule },
-    ),
-  );
+  return releases.flatMap(({ namespace, programs = [], rendering }) => {
+    const declared = [
+      ...programs.flatMap(({ name, schedule, replicas }) =>
+        schedule === undefined || replicas === 0 ? [] : { name, schedule },
+      ),
+      ...(rendering?.facts?.cronJobs ?? []),
+    ];
+    return declared.flatMap((job) => {
+      const schedule = parseSchedule(job.schedule);
+      return typeof schedule === "string" ? [] : { namespace, ...job, schedule };
+    });
+  });
 }
 
 /** Whether a container is a job, or an init container of one. @param all the containers of its release */

@@ -1,7 +1,7 @@
 /** Why a release does not work. A run, `status` and `ps` all ask here. */
 import type { HostAccess } from "../../../provider/access";
 import type { Reader } from "../../../provider/kind";
-import type { Get } from "../../kubernetes/live/api/helm-records";
+import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { maxListedPods, type Pod } from "../../kubernetes/live/pods/pod";
 import type { Named } from "../../lifecycle/steps";
 import { newestRevision } from "../kinds/release-objects/record";
@@ -40,22 +40,25 @@ export interface Diagnosis {
 }
 
 /**
- * The pod that each workload of a release has created last. An older one may be one that it replaces, and may print a secret that the
+ * The pod that each workload or unfinished hook of a release has created last. An older one may be one that it replaces, and may print a secret that the
  * stack no longer has.
  * @throws ManifestError, and whatever `get` does
  */
 export async function latestPods(get: Get, named: Named): Promise<Pod[]> {
   const newest = await newestRevision(get, named);
-  const workloads = newest === undefined ? [] : await podsByWorkload(get, newest);
+  return newest === undefined ? [] : latestPodsOf(get, newest);
+}
+
+export async function latestPodsOf(get: Get, revision: StoredRelease): Promise<Pod[]> {
+  const workloads = await podsByWorkload(get, revision);
   // The API's timestamps sort as text.
   const created = ({ metadata }: Pod) => metadata.creationTimestamp ?? "";
   return workloads.flatMap(({ pods }) =>
     pods
-      .filter(
-        ({ metadata, status }) => !metadata.deletionTimestamp && status?.phase !== "Succeeded",
-      )
+      .filter(({ metadata }) => !metadata.deletionTimestamp)
       .sort((one, other) => (created(one) < created(other) ? -1 : 1))
-      .slice(-1),
+      .slice(-1)
+      .filter(({ status }) => status?.phase !== "Succeeded"),
   );
 }
 
@@ -76,7 +79,10 @@ export function diagnose(
   findings: readonly Finding[],
 ): Promise<Diagnosis[]> {
   const { secrets } = examined;
-  const listed = findings
+  // The replicas of a workload mostly fail alike.
+  const keyOf = ({ pod: { metadata }, cause }: Finding) =>
+    `${metadata.ownerReferences?.[0]?.uid ?? metadata.name} ${cause}`;
+  const listed = [...new Map(findings.map((finding) => [keyOf(finding), finding])).values()]
     .toSorted((one, other) => Number(hasFailed(other)) - Number(hasFailed(one)))
     .slice(0, maxListedPods);
   return Promise.all(

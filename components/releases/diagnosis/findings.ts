@@ -175,7 +175,7 @@ function judgeStartError(pod: Pod, name: string, message: string): Verdict {
 
 function judgeRunning(pod: Pod, name: string, events: readonly PodEvent[]): Verdict {
   const init = pod.spec?.initContainers?.find((one) => one.name === name);
-  if (init !== undefined && init.restartPolicy === undefined)
+  if (init === undefined ? !keepsRunning(pod) : init.restartPolicy === undefined)
     return { condition: "starting", cause: `${name} is still working` };
   const failure = events.findLast(({ reason }) => reason === "Unhealthy")?.message?.trim();
   if (failure === undefined)
@@ -192,6 +192,9 @@ function judgeRunning(pod: Pod, name: string, events: readonly PodEvent[]): Verd
     remedy: { action: "If it does work, correct the check", fields: ["healthcheck"] },
   };
 }
+
+/** Unlike the pod of a Job. */
+export const keepsRunning = ({ spec }: Pod) => (spec?.restartPolicy ?? "Always") === "Always";
 
 export const specOf = ({ spec }: Pod, container: string) =>
   [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].find(

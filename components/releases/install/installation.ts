@@ -10,10 +10,13 @@ import {
   renderDiagnoses,
   summaryOf,
 } from "../diagnosis/diagnose";
+import { skippedHookAdvice } from "../charts/hooks";
+import { advanceRollout, awaitedObjects } from "../kinds/release-check/rollout";
 import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying";
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
-import { getFrom } from "../../kubernetes/live/api/helm-records";
+import { newestRevision } from "../kinds/release-objects/record";
+import { getFrom, isUnfinished } from "../../kubernetes/live/api/helm-records";
 import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
 import { readRecord } from "../upgrade/record";
 import type { ChartInputs } from "../live/chart/render";
@@ -26,6 +29,8 @@ import { startUndeclared } from "./undeclared-replicas";
 
 /** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
 const intervalSeconds = 5;
+/** While Helm runs, since it may delete a failed hook, and its log with it. */
+const helmIntervalSeconds = 2;
 
 /** One Helm release of a run. */
 export interface Installation {
@@ -36,7 +41,7 @@ export interface Installation {
   readonly namespace: string;
   /** Seconds that Helm waits in one attempt. */
   readonly timeout: number;
-  /** If not, its ReleaseCheck waits instead of Helm. */
+  /** If not, Helm waits neither for pods nor for hooks. */
   readonly isChart: boolean;
   readonly upgrade: UpgradePlan;
   /** As declared. */
@@ -45,6 +50,12 @@ export interface Installation {
   readonly chart?: pulumi.OutputInstance<ChartInputs> | undefined;
   /** @default absent: it takes its turn when its prerequisite is done */
   readonly turn?: Turn | undefined;
+}
+
+interface Steps {
+  readonly helm: pulumi.Resource;
+  /** What has succeeded once its pods are ready. */
+  readonly ready: pulumi.Resource;
 }
 
 /** One of the limited places for a release that is being installed. */
@@ -94,7 +105,7 @@ export class Installations {
    * @param prerequisite what the release depends on
    * @param create declares the release with these options, and what waits for its pods, which has the turn until it is done
    */
-  add<Made extends { readonly ready: pulumi.Resource }>(
+  add<Made extends Steps>(
     one: Installation,
     prerequisite: pulumi.Resource,
     create: (options: pulumi.CustomResourceOptions) => Made,
@@ -110,7 +121,7 @@ export class Installations {
     const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
     const dependsOn = Promise.all([begun, valueOf(prerequisite.urn)]).then(() => {
       // A release that has failed starts nothing more.
-      void this.watch(one, made.ready, end).finally(end);
+      void this.watch(one, made, end).finally(end);
       return [prerequisite];
     });
     const made = create({ hooks, dependsOn });
@@ -118,17 +129,19 @@ export class Installations {
   }
 
   /** Until the engine is done with the release. */
-  private async watch(one: Installation, ready: pulumi.Resource, onFailure: () => void) {
+  private async watch(one: Installation, { helm, ready }: Steps, onFailure: () => void) {
     // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
     const done = valueOf(ready.urn).then(() => true);
+    let isHelmsTurn = one.isChart;
+    void valueOf(helm.urn).then(() => (isHelmsTurn = false));
     // If the run is cancelled, no answer comes, and the timer must not keep the program alive.
-    const interval = () => pause(intervalSeconds * 1000, false, { ref: false });
+    const interval = () =>
+      pause((isHelmsTurn ? helmIntervalSeconds : intervalSeconds) * 1000, false, { ref: false });
     while (!(await Promise.race([done, interval()]))) {
-      if (one.upgrade.readySeconds !== undefined)
-        await this.ask((api) => startUndeclared(api, one.namespace, one.release), undefined);
+      if (isHelmsTurn) await this.ask((api) => assistHelm(api, one), undefined);
       const diagnoses = await this.diagnoses(one);
       if (diagnoses.some(hasFailed)) onFailure();
-      if (!one.isChart || diagnoses.length === 0) continue;
+      if (!isHelmsTurn || diagnoses.length === 0) continue;
       this.lastDiagnoses.set(one.release, diagnoses);
       progress(one, diagnoses.map(summaryOf).join("; "));
     }
@@ -156,7 +169,7 @@ export class Installations {
       if (one.chart === undefined) return;
       const [{ values }, chart] = await Promise.all([valueOf(one.revision), valueOf(one.chart)]);
       const declared = { release, namespace, kubeconfig, values, chart };
-      await withApi(kubeconfig, (api) => prepareChart(session, api, declared));
+      await withApi(kubeconfig, (api) => prepareChart(session, api, declared, one.timeout));
     });
   }
 
@@ -171,13 +184,11 @@ export class Installations {
         progress(one, "waiting for a webhook that does not answer yet");
         return pause(intervalSeconds * 1000, true);
       }
-      if (/timed out|deadline/.test(latest)) {
-        if (await this.ask((api) => images.shouldRetry(getFrom(api)), false)) return true;
-        const diagnoses = this.lastDiagnoses.get(one.release);
-        const heading = `${one.release} is not ready after ${one.timeout} s`;
-        if (diagnoses !== undefined)
-          await pulumi.log.error(renderDiagnoses(heading, diagnoses).join("\n"), subjectOf(one));
-      }
+      const isTimeout = /timed out|deadline/.test(latest);
+      if (isTimeout && (await this.ask((api) => images.shouldRetry(getFrom(api)), false)))
+        return true;
+      if (isTimeout || /(pre|post)-(install|upgrade)/.test(latest))
+        await this.explain(one, isTimeout);
       if (await this.ask((api) => readRecord(getFrom(api), one), undefined)) {
         await this.ask((api) => freeUpgradeLease(api, one.release), undefined);
         const advice = rollbackAdvice(one.release, one.upgrade);
@@ -188,6 +199,22 @@ export class Installations {
       }
       return false;
     });
+  }
+
+  /** Helm's own error names no cause. */
+  private async explain(one: Installation, isTimeout: boolean): Promise<void> {
+    const { release, timeout } = one;
+    const present = await this.diagnoses(one);
+    const diagnoses = present.some(hasFailed)
+      ? present
+      : (this.lastDiagnoses.get(release) ?? present);
+    const newest = await this.ask((api) => newestRevision(getFrom(api), one), undefined);
+    const advice = (newest && skippedHookAdvice(newest)) ?? [];
+    const heading = isTimeout
+      ? `${release} is not ready after ${timeout} s`
+      : `a hook of ${release} has failed`;
+    const lines = renderDiagnoses(heading, diagnoses).concat(advice);
+    await pulumi.log.error(lines.join("\n"), subjectOf(one));
   }
 
   private async diagnoses(one: Installation): Promise<Diagnosis[]> {
@@ -204,6 +231,14 @@ export class Installations {
       question(api).catch(() => fallback),
     );
   }
+}
+
+/** Does for a chart that Helm is waiting for what its ReleaseCheck does for the others. */
+async function assistHelm(api: KubernetesApi, named: Installation): Promise<void> {
+  const newest = await newestRevision(getFrom(api), named);
+  if (newest === undefined || !isUnfinished(newest.info.status)) return;
+  await startUndeclared(api, newest);
+  await advanceRollout(api, awaitedObjects(newest));
 }
 
 function valueOf<T>(output: pulumi.OutputInstance<T>): Promise<T> {

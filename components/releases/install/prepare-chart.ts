@@ -2,9 +2,10 @@ import type { Session } from "../../../provider/kind";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { helmBinary } from "../charts/helm";
+import { isPreUpgradeHook } from "../charts/objects";
 import { newestRevision } from "../kinds/release-objects/record";
 import { compareNext } from "../live/chart/next-revision";
-import { deleteWorkload } from "../live/chart/recreate";
+import { deleteWorkload, startFormerPods } from "../live/chart/recreate";
 import type { DeclaredChart } from "../live/chart/render";
 import { markForRestart } from "../live/chart/restart";
 
@@ -13,10 +14,15 @@ export async function prepareChart(
   session: Pick<Session, "signal" | "progress">,
   api: KubernetesApi,
   declared: DeclaredChart,
+  timeoutSeconds: number,
 ): Promise<void> {
   const newest = await newestRevision(getFrom(api), declared);
   if (newest === undefined || helmBinary() === undefined) return;
-  const { recreated, restarted } = await compareNext(api, newest, declared);
+  const { recreated, restarted, hooks } = await compareNext(api, newest, declared);
   for (const workload of restarted) await markForRestart(api, workload);
-  for (const workload of recreated) await deleteWorkload(session, api, workload);
+  for (const workload of recreated) {
+    await deleteWorkload(session, api, workload);
+    if (hooks.some(isPreUpgradeHook) && workload.object.kind !== "Job")
+      await startFormerPods(session, api, workload, timeoutSeconds);
+  }
 }

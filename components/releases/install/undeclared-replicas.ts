@@ -1,25 +1,16 @@
 import { sameValue } from "../../../provider/grpc/detailed-diff";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
-import { isUnfinished } from "../../kubernetes/live/api/helm-records";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { at } from "../charts/objects";
 import { applyReleased } from "../kinds/release-objects/applying";
 import { releasedObjects } from "../kinds/release-objects/manifest";
-import { recordsOf } from "../kinds/release-objects/record";
 import { Resources, within } from "../kinds/release-objects/resources";
 import { heldAnnotation, isLeftStopped } from "../kinds/release-objects/survey";
 
-/**
- * While Helm runs, starts each stopped workload that it has updated, but for which the chart declares no `replicas`. The pods that
- * Helm waits for may need it.
- */
-export async function startUndeclared(
-  api: KubernetesApi,
-  namespace: string,
-  release: string,
-): Promise<void> {
-  const { newest } = await recordsOf(api, namespace, release);
-  if (newest === undefined || !isUnfinished(newest.info.status)) return;
+/** Starts each stopped workload that Helm has updated, but for which the chart declares no `replicas`. Its other pods may need it. */
+export async function startUndeclared(api: KubernetesApi, newest: StoredRelease): Promise<void> {
+  const { name: release, namespace } = newest;
   const resources = new Resources(api);
   for (const object of releasedObjects(newest.manifest, release, namespace)) {
     if (

@@ -61,5 +61,8 @@ export const secretsRelease = (release: string) => `${release}.secrets`;
 /** The inventory's release that a Helm release belongs to. */
 export const ownerOfRelease = (helmRelease: string) => helmRelease.replace(/\.secrets$/, "");
 
+/** The Secret in which a chart gets the secrets of its release. */
+export const ownSecretOf = (release: string) => `${release}-secrets`;
+
 /** The name of a release's image pull secret. */
 export const pullSecretOf = (release: string) => `${release}-registries`;

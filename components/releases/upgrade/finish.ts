@@ -13,6 +13,8 @@ import { failingWebApps, type NewPods } from "./web-apps";
 interface Checked extends Named {
   readonly versions: Versions;
   readonly upgrade: UpgradePlan;
+  /** @default false */
+  readonly isChart?: boolean;
   /** They are masked in logs. */
   readonly secrets: readonly string[];
 }
@@ -38,15 +40,12 @@ export async function finishUpgrade(
     // A rollback removes its record when it has done the rest.
     if (record === undefined || (operation.isInherited && record.restored !== undefined))
       return void (await awaitPods());
-    // Helm sets only what the chart declares, which need not include the number of replicas.
-    await operation.step("start", { reasons: ["upgrade", "command"] });
+    // Helm sets only what the chart declares. Its CronJobs resume last, since that step waits for pods without naming a crash.
+    const start = () => operation.step("start", { reasons: ["upgrade", "command"] });
+    if (!inputs.isChart) await start();
     const newPods = await awaitPods();
-    const seconds = inputs.upgrade.readySeconds;
-    const unready = seconds === undefined ? [] : await operation.step("await_ready", { seconds });
-    const problem =
-      unready.length > 0
-        ? `${unready.join(", and ")} after ${seconds} s`
-        : await failingWebApps(cluster, inputs, record.answered, newPods);
+    if (inputs.isChart) await start();
+    const problem = await failingWebApps(cluster, inputs, record.answered, newPods);
     if (problem !== undefined) throw await failure(cluster, record, inputs, problem);
     await removeRecord(cluster, inputs);
   });

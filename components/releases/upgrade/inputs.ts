@@ -74,8 +74,6 @@ export interface UpgradePlan {
   readonly workers: readonly HostAccess[];
   /** They may run its pods, and pull the new images first. */
   readonly nodes: readonly ImageNode[];
-  /** How long the pods of a chart may take after Helm. @default absent: Helm has waited for all of them */
-  readonly readySeconds?: number;
 }
 
 /** The command that applies one release. */

@@ -7,7 +7,6 @@ import { chartRoutes } from "../charts/ingress";
 import { planReadPaths, writablePaths } from "../data/host-folders";
 import { mountsOfRelease } from "../data/mount-plan";
 import { storedMounts } from "../data/mounts";
-import { helmSecondsOf } from "../install/slow-images";
 import type { ImageNode, UpgradePlan, WebAppBackend } from "./inputs";
 import type { Release } from "../schema";
 import { allows } from "../schema/allowances";
@@ -71,7 +70,6 @@ export function planUpgrade(
     members: isWatched ? withRole(site, "control-plane").map(accessOf) : [],
     workers: webApps.length > 0 ? withRole(site, "worker").map(accessOf) : [],
     nodes: release ? imageNodes(site) : [],
-    ...(isStoppedChart && { readySeconds: helmSecondsOf(release) }),
   };
 }
 

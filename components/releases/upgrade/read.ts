@@ -1,6 +1,9 @@
+import { isUnknown } from "../../../provider/grpc/sentinels";
 import type { Live, Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { isLasting } from "../charts/containers";
+import { skippedHookAdvice } from "../charts/hooks";
+import { describeRestart, usersOfOwnSecret } from "../charts/restarts";
 import { releasedObjects } from "../kinds/release-objects/manifest";
 import { inspectChart } from "../live/chart/preview";
 import { missingPaths } from "../live/missing-paths";
@@ -59,6 +62,24 @@ const workloadsOf = ({ manifest, name, namespace }: StoredRelease) =>
     .filter(isLasting)
     .map(({ metadata }) => metadata.name);
 
+export const changesOwnSecret = (olds: ReleaseObjectsInputs, news: ReleaseObjectsInputs) =>
+  olds.secretsDigest !== undefined &&
+  !isUnknown(news.secretsDigest) &&
+  olds.secretsDigest !== news.secretsDigest;
+
+function inspectOwnSecret(newest: StoredRelease): ReleaseInspection {
+  const users = usersOfOwnSecret(newest);
+  return {
+    details: users.map((workload) => `${newest.name}: ${describeRestart(workload)}`),
+    replaced: users.map(({ metadata }) => metadata.name),
+  };
+}
+
+function skippedHookRefusals(newest: StoredRelease): string[] {
+  const advice = skippedHookAdvice(newest);
+  return advice === undefined ? [] : [`its installation has failed. ${advice}`];
+}
+
 const refusing = (release: string, refusals: readonly string[]) =>
   refusals.length === 0 ? {} : { refusals: refusals.map((text) => `releases.${release}: ${text}`) };
 
@@ -97,9 +118,11 @@ export function withUpgrade(
       const all: ReleaseInspection[] = [
         inspect(newest, versions, news),
         ...(chart ? await inspectChart(newest, declared, { ...news, chart }) : []),
+        ...(changesOwnSecret(declared, news) ? [inspectOwnSecret(newest)] : []),
         {
           details: [],
           refusals: [
+            ...skippedHookRefusals(newest),
             ...(movesPgdata(newest, news) ? await emptyPgdataFaults(reader, news, versions) : []),
             ...(await missingPaths(reader, addedReadPaths(newest, news))),
           ],
@@ -113,7 +136,7 @@ export function withUpgrade(
         ...(await unkeptRefusals(reader, news, replaced)),
       ];
       return {
-        details: all.flatMap(({ details }) => details),
+        details: [...new Set(all.flatMap(({ details }) => details))],
         warnings: all.flatMap(({ warnings = [] }) => warnings),
         ...refusing(release, refusals),
       };

@@ -1,4 +1,4 @@
-/** When the wait for a release from images ends. */
+/** When the wait for a release ends. */
 import { expect, test } from "vitest";
 import type { Pod } from "../../../components/kubernetes/live/pods/pod";
 import { findingsOf } from "../../../components/releases/diagnosis/findings";
@@ -8,14 +8,15 @@ import { exited, podOf, probed, ready, running, timeAt, waiting } from "./pod-st
 type Moment = readonly [
   second: number,
   pods: readonly Pod[],
-  more?: { isOtherStarting?: true; isStopping?: true },
+  more?: { isOtherStarting?: true; isStopping?: true; neighbours?: readonly Pod[] },
 ];
 
 function outcomes(...moments: Moment[]): string[] {
   const outlook = new Outlook();
-  return moments.map(([second, pods, { isOtherStarting = false, isStopping = false } = {}]) => {
+  return moments.map(([second, pods, more = {}]) => {
+    const { isOtherStarting = false, isStopping = false, neighbours = [] } = more;
     const findings = pods.flatMap((pod) => findingsOf(pod, []));
-    const rollout = { pods, missing: [], isStopping };
+    const rollout = { pods, missing: [], failures: [], blocking: [], neighbours, isStopping };
     return outlook.judge(rollout, findings, isOtherStarting, timeAt(second)).outcome;
   });
 }
@@ -59,6 +60,19 @@ test("another release that is starting excuses exits too", () =>
   expect(
     outcomes([13, [app(exited(2, 12))], { isOtherStarting: true }], [14, [app(exited(2, 12))]]),
   ).toEqual(["waiting", "waiting"]));
+
+test("a database that an operator makes excuses exits until it is ready", () => {
+  const setUp = podOf("initdb", ready(), {});
+  const job = { ...setUp, spec: { ...setUp.spec, restartPolicy: "Never" } };
+  expect(
+    outcomes(
+      [13, [app(exited(2, 12))], { neighbours: [job] }],
+      [35, [app(exited(3, 34))], { neighbours: [db(running())] }],
+      [50, [app(exited(3, 34))], { neighbours: [db(ready(), 49)] }],
+      [76, [app(exited(4, 75))], { neighbours: [db(ready(), 49)] }],
+    ),
+  ).toEqual(["waiting", "waiting", "waiting", "failed"]);
+});
 
 test("an application that waits for its database does not excuse that", () =>
   expect(outcomes([13, [app(running()), db(exited(2, 12))]])).toEqual(["failed"]));

@@ -52,7 +52,7 @@ spec:
       {{- end }}
     spec:
       containers:${container("data")}
-          envFrom: [{ configMapRef: { name: notes } }]
+          envFrom: [{ configMapRef: { name: notes } }, { secretRef: { name: notes-secrets } }]
       volumes: [{ name: data, persistentVolumeClaim: { claimName: notes } }]
 ---
 apiVersion: apps/v1
@@ -71,6 +71,23 @@ spec:
   volumeClaimTemplates:
     - metadata: { name: {{ .Values.template }} }
       spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: {{ .Values.size }} } } }
+{{- if .Values.hook }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: { name: migrate, annotations: { helm.sh/hook: pre-upgrade } }
+spec:
+  backoffLimit: 0
+  template:
+    spec:
+      restartPolicy: Never
+      containers: [{ name: main, image: ${labImage("flannel")}, command: [getent, hosts, store-0.store] }]
+{{- end }}
+---
+apiVersion: v1
+kind: Service
+metadata: { name: store }
+spec: { clusterIP: None, selector: { {{ .Values.label }}: store } }
 {{- if .Values.route }}
 ---
 apiVersion: gateway.networking.k8s.io/v1
@@ -87,9 +104,10 @@ const writeChart = (version: string, label: string) =>
   });
 
 let values = {};
+let secrets: object = { TOKEN: "generated" };
 function edit(changes: object): void {
   values = { ...values, ...changes };
-  declareInitSite(stack, { edits: { "releases.notes": { chart, values } } });
+  declareInitSite(stack, { edits: { "releases.notes": { chart, values, secrets } } });
 }
 
 const kubectl = async (args: string) =>
@@ -162,6 +180,40 @@ test("a chart with other selectors is recreated after its backup, and can be rol
   await must("rollback", "notes", "--yes");
   expect([await claims(), await inStore("cat /data/row")]).toEqual([before, "old"]);
   expect(await site.preview()).toEqual([]);
+});
+
+test("a change of the Secret `RELEASE-secrets` restarts its pods, and only once beside a new template", async () => {
+  const [notes = 0, store] = await starts();
+  secrets = { ...secrets, SECOND: "generated" };
+  edit({});
+  expect(await preview()).toContain("Deployment notes restarts for its new configuration");
+  await site.up();
+  expect(await inNotes("printenv SECOND")).toHaveLength(32);
+  expect(await starts()).toEqual([notes + 1, store]);
+
+  secrets = { ...secrets, THIRD: "generated" };
+  edit({ checksum: true });
+  await site.up();
+  expect(await inNotes("printenv THIRD")).toHaveLength(32);
+  expect(await starts()).toEqual([notes + 2, store]);
+  expect(await site.preview()).toEqual([]);
+});
+
+test("a pod that is deleted has ended before its successor starts", async () => {
+  const [notes = 0, store] = await starts();
+  await kubectl("delete pod -l component=notes");
+  await kubectl("rollout status deployment/notes");
+  expect(await starts()).toEqual([notes + 1, store]);
+});
+
+test("a pre-upgrade hook finds the old pods of a workload that is recreated", async () => {
+  const before = await claims();
+  edit({ hook: true, size: "300Mi" });
+  await site.up();
+  expect([await claims(), await inStore("cat /data/row")]).toEqual([before, "old"]);
+  expect(await site.preview()).toEqual([]);
+  edit({ hook: false });
+  await site.up();
 });
 
 test("a route without its CRD is refused until it is turned off", async () => {

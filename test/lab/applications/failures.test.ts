@@ -4,10 +4,8 @@
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { rmSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { chartYaml, deployment, writeFolder } from "../../support/charts";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { counter } from "../support/images";
@@ -17,7 +15,6 @@ import { eventually, LabSite } from "../support/site";
 import { statusOf } from "../support/status";
 
 const stack = "failures";
-const chart = ".croft/failing-chart";
 const { image } = guestbook.programs.guestbook;
 const book = { ...guestbook, page: { name: "book", service: "guestbook", port: 8080 } };
 const shell = (script: string) => ({ image, stopTimeout: "1s", entrypoint: ["sh", "-c", script] });
@@ -45,10 +42,7 @@ beforeAll(async () => {
   site = await LabSite.raise(stack);
   await rows("first");
 });
-afterAll(async () => {
-  await LabSite.remove(stack);
-  rmSync(chart, { recursive: true, force: true });
-});
+afterAll(() => LabSite.remove(stack));
 
 async function failure(...args: string[]): Promise<string> {
   const { code, said } = await croft(...args);
@@ -247,25 +241,6 @@ test("a pull that outlasts the timeout is no failure", async () => {
   const { code, said } = await run;
   expect(code, said).toBe(0);
   expect(said).toContain("the image of counter is being pulled");
-  await restore();
-});
-
-test("a chart keeps Helm's wait, and shows the cause meanwhile", async () => {
-  const containers = [{ name: "app", image, command: ["sh", "-c", "echo no such table; exit 4"] }];
-  const readinessProbe = { tcpSocket: { port: 80 } };
-  writeFolder(chart, {
-    ...chartYaml("failing"),
-    "templates/deployment.yaml": deployment(
-      "app",
-      image,
-      {},
-      { containers: [{ ...containers[0], readinessProbe }] },
-    ),
-  });
-  declare({ failing: { chart, namespace: "failing", timeout: "30s" } });
-  const said = await failure("up", "failing", "--yes");
-  expect(said).toMatch(/release failing, \d+ s: app exited with 4: no such table/);
-  expect(said).toMatch(/is not ready after 30 s: app exited with 4[^]*see `values` of failing/);
   await restore();
 });
 

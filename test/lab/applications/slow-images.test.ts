@@ -1,4 +1,4 @@
-/** A release whose image takes longer than Helm waits, and one whose image does not exist, on a site of one node. The first takes over five minutes. */
+/** A chart with a hook whose image takes longer than Helm waits, and one whose image does not exist, on a site of one node. The first takes over five minutes. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -20,6 +20,10 @@ kind: Pod
 metadata: { name: "slow-{{ .Values.image | sha256sum | trunc 6 }}" }
 spec:
   containers: [{ name: main, image: "{{ .Values.image }}", args: [--global.checknewversion=false] }]
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: { name: after, annotations: { helm.sh/hook: "post-install,post-upgrade" } }
 `;
 
 function declare(values: object, others: object = {}): void {

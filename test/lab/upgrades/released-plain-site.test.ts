@@ -6,7 +6,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { chartYaml, writeFolder } from "../../support/charts";
+import { chartYaml, deployment, writeFolder } from "../../support/charts";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { connections, server } from "../support/connections";
@@ -55,12 +55,28 @@ spec:
       volumes: [{ name: data, persistentVolumeClaim: { claimName: shop } }]
 `;
 
-const writeChart = (folder: string) =>
+/** Any upgrade by Helm restarts it. */
+const restless = deployment(
+  "restless",
+  labImage("flannel"),
+  {},
+  {
+    hostname: "x{{ randAlphaNum 8 | lower }}",
+    containers: [{ name: "app", image: labImage("flannel"), command: ["sleep", "infinity"] }],
+  },
+);
+
+function writeChart(folder: string): void {
   writeFolder(join(folder, chart), {
     ...chartYaml("shop"),
     "values.yaml": { server, type: "NodePort", status: 200 },
     "templates/all.yaml": template,
   });
+  writeFolder(join(folder, ".croft/restless"), {
+    ...chartYaml("restless"),
+    "templates/all.yaml": JSON.stringify(restless),
+  });
+}
 
 const inventory = parseDocument(
   inventoryOf(
@@ -75,6 +91,7 @@ const inventory = parseDocument(
         portal: { ...serving("one", 8080), environment: { STATUS: "401" } },
         queue: serving("one", 5672),
         worker: serving("one", 8080),
+        restless: { chart: ".croft/restless", namespace: "restless" },
         shop: { chart, page: { name: "shop", service: "shop", port: 8080, login: {} } },
       },
     },
@@ -153,9 +170,12 @@ test("a client that the new policies would cut off is named, although no setting
   await kubectl("-n worker exec deployment/worker -- bash -c 'kill $(cat /tmp/holder)'");
 });
 
-test("it is then taken over with its rows and its files, and the chart is isolated where it is", async () => {
+test("it is then taken over with its rows and its files, one chart is isolated where it is, and Helm leaves the other alone", async () => {
+  const untouched = () => kubectl("-n restless get pods,secrets -o name");
+  const before = await untouched();
   expectNothingLost(await site.preview());
   await site.up();
+  expect(await untouched()).toBe(before);
   expect([await rows(), await orders(), await nodePort()]).toEqual([
     ["written by 0.5.0"],
     "first\n",

@@ -84,7 +84,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/ports": "network/ports",
   "components/power": power,
   "components/registries": "applications/container-fields",
-  "components/releases": `storage/data-rules applications/chart-changes
+  "components/releases": `storage/data-rules applications/chart-changes applications/chart-failures
     ${upgrades} storage/data-guards applications/home-assistant
     applications/hung-applications applications/image-releases applications/library-and-jobs
     applications/parallel-releases setup/single-node applications/slow-images preview/killed-releases

@@ -49,7 +49,8 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
     bare: "hosts/32-bit-userland preview/interruptions preview/killed-engine",
   },
   own: {
-    preloaded: `applications/application-life applications/chart-changes applications/chart-life applications/container-fields
+    preloaded: `applications/application-life applications/chart-changes applications/chart-failures
+      applications/chart-life applications/container-fields
       applications/failures applications/hung-applications applications/library-and-jobs
       backups/bad-days backups/paused-backups
       backups/large-volumes backups/operation-pairs backups/release-backups builds/builder

@@ -21,7 +21,15 @@ export interface StoredRelease {
   readonly config?: Readonly<Record<string, unknown>>;
   readonly manifest: string;
   /** @default absent: the chart has none */
-  readonly hooks?: readonly { readonly events?: readonly string[]; readonly manifest?: string }[];
+  readonly hooks?: readonly StoredHook[];
+}
+
+export interface StoredHook {
+  readonly name?: string;
+  readonly events?: readonly string[];
+  readonly manifest?: string;
+  /** Its phase is "Running", "Succeeded" or "Failed", and empty if this revision has not run it. */
+  readonly last_run?: { readonly phase?: string };
 }
 
 /** What the metadata of a revision contain. */
@@ -76,6 +84,13 @@ export async function listRevisions(
       annotations,
     }))
     .sort((a, b) => b.revision - a.revision);
+}
+
+/** Whether any release of the cluster has an unfinished revision. */
+export async function isHelmRunning(get: Get): Promise<boolean> {
+  const selector = encodeURIComponent("owner=helm,status in (pending-install,pending-upgrade)");
+  const list = (await get(`/api/v1/secrets?labelSelector=${selector}`, labelsOnly)) as Listed;
+  return Boolean(list.items?.length);
 }
 
 /** The content of a revision; undefined if it has none, or has been deleted meanwhile. */

@@ -13,10 +13,11 @@ import type { Finding } from "../../diagnosis/findings";
 import { pullTimeoutSeconds } from "../../install/slow-images";
 import { withApi } from "../../live/with-api";
 import { upCommand } from "../../upgrade/inputs";
-import { getFrom } from "../../../kubernetes/live/api/helm-records";
+import { getFrom, isHelmRunning } from "../../../kubernetes/live/api/helm-records";
+import type { Released } from "../release-objects/manifest";
 import { Outlook } from "./outlook";
 import type { ReleaseCheckInputs } from "./resource";
-import type { Rollout } from "./rollout";
+import { advanceRollout, type Rollout } from "./rollout";
 
 /** Most rollouts end within this time. Later, pods are read less often, and their logs this often. */
 const reportSeconds = 5;
@@ -42,25 +43,27 @@ interface Observation {
 
 /**
  * Waits for a rollout until it is ready, has certainly failed, or has had its time. The time counts from the last pull.
+ * @param objects from `awaitedObjects`
  * @returns its pods @throws NotReadyError, SilentApiError
  */
 export async function awaitReady(
   session: Session,
   inputs: ReleaseCheckInputs,
-  seconds: number,
-  read: (api: KubernetesApi) => Promise<Rollout>,
+  objects: readonly Released[],
 ): Promise<readonly Pod[]> {
-  const { release, kubeconfig } = inputs;
+  const { release, kubeconfig, timeoutSeconds: seconds } = inputs;
   const outlook = new Outlook();
   const began = Date.now();
   let deadline = began + seconds * 1000;
   let nextReport = began + reportSeconds * 1000;
 
   const look = async (api: KubernetesApi) => {
-    const rollout = await read(api);
+    const rollout = await advanceRollout(api, objects);
     const findings = await findingsAmong(getFrom(api), inputs.namespace, rollout.pods);
     const now = Date.now();
-    const isOtherStarting = [...starting].some((other) => other !== release);
+    const isOtherStarting =
+      [...starting].some((other) => other !== release) ||
+      (findings.some(hasFailed) && (await isHelmRunning(getFrom(api))));
     const { outcome, isStarting } = outlook.judge(rollout, findings, isOtherStarting, now);
     if (outcome === "ready") return rollout.pods;
     starting[isStarting ? "add" : "delete"](release);
@@ -110,7 +113,7 @@ function diagnosesOf(
 ) {
   const hosts = { reader, nodes: inputs.upgrade.nodes.map(({ access }) => access) };
   const sources = { get: getFrom(api), text: (path: string) => api.text(path), hosts };
-  return diagnose(sources, { ...inputs, isChart: inputs.timeoutSeconds === false }, findings);
+  return diagnose(sources, inputs, findings);
 }
 
 /** @param seconds the timeout, if that has ended the wait */
@@ -124,7 +127,8 @@ async function failure(
   const { release } = inputs;
   if (seconds === undefined) {
     const diagnoses = await diagnosesOf(session, api, inputs, findings.filter(hasFailed));
-    return new NotReadyError(renderDiagnoses(`${release} does not start`, diagnoses), false);
+    const lines = renderDiagnoses(`${release} does not start`, diagnoses);
+    return new NotReadyError([...lines, ...rollout.failures], false);
   }
   const diagnoses = await diagnosesOf(session, api, inputs, findings);
   const heading = [`${release} is not ready after ${seconds} s`, ...rollout.missing].join(": ");

@@ -1,8 +1,8 @@
 import type { Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
 import { containersOf, type Pod } from "../../../kubernetes/live/pods/pod";
-import { readRestarts, removeMark, restartMarked } from "../../live/chart/restart";
+import { startUndeclared } from "../../install/undeclared-replicas";
+import { restartMarked } from "../../live/chart/restart";
 import { withApi } from "../../live/with-api";
 import { checkEdit } from "../../upgrade/edits";
 import { finishUpgrade } from "../../upgrade/finish";
@@ -10,10 +10,11 @@ import { rollbackAdvice } from "../../upgrade/inputs";
 import { readRecord } from "../../upgrade/record";
 import type { NewPods } from "../../upgrade/web-apps";
 import { repeatsDeployed } from "../../../migrations/release-check";
+import { newestRevision } from "../release-objects/record";
 import { awaitReady, NotReadyError } from "./await-ready";
 import { hasPassed, markPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
-import { readRollout } from "./rollout";
+import { awaitedObjects } from "./rollout";
 
 /**
  * Everything after Helm.
@@ -34,43 +35,53 @@ export async function checkRelease(
   );
   if (record === undefined && newest !== undefined && hasPassed(newest)) return;
   if (record === undefined)
-    await checkEdit(session, inputs, await awaitPods(session, inputs, isFirst));
+    await checkEdit(session, inputs, await awaitEdited(session, inputs, isFirst));
   else await finishUpgrade(session, inputs, undefined, () => awaitUpgraded(session, inputs));
   // Last, since the state keeps the former inputs of a failed check, and so would not tell that an undone edit needs one.
   if (newest !== undefined) await withApi(kubeconfig, (api) => markPassed(api, newest));
 }
 
-async function awaitPods(
+async function awaitEdited(
   session: Session,
   inputs: ReleaseCheckInputs,
   isFirst: boolean,
 ): Promise<NewPods> {
-  const { kubeconfig, timeoutSeconds } = inputs;
-  if (timeoutSeconds === false) return restartChart(session, inputs).then(() => ({}));
-  if (isFirst && (await withApi(kubeconfig, (api) => repeatsDeployed(api, inputs)))) return {};
-  const read = (api: KubernetesApi) => readRollout(getFrom(api), inputs);
-  return byService(await awaitReady(session, inputs, timeoutSeconds, read));
+  const { kubeconfig, isChart, isTakenOver } = inputs;
+  const hasBeenReady = isChart
+    ? isTakenOver
+    : isFirst && (await withApi(kubeconfig, (api) => repeatsDeployed(api, inputs)));
+  return awaitPods(session, inputs, hasBeenReady);
 }
 
-async function restartChart(session: Session, inputs: ReleaseCheckInputs): Promise<void> {
-  const { kubeconfig, namespace, restartSeconds } = inputs;
-  if (!restartSeconds) return;
-  const marked = await withApi(kubeconfig, (api) => restartMarked(api, inputs));
-  if (marked.length === 0) return;
-  await awaitReady(session, inputs, restartSeconds, (api) => readRestarts(api, marked, namespace));
-  await withApi(kubeconfig, (api) =>
-    Promise.all(marked.map((workload) => removeMark(api, workload))),
-  );
-}
-
-function awaitUpgraded(session: Session, inputs: ReleaseCheckInputs): Promise<NewPods> {
+async function awaitUpgraded(session: Session, inputs: ReleaseCheckInputs): Promise<NewPods> {
+  if (inputs.isChart)
+    await withApi(inputs.kubeconfig, async (api) => {
+      const newest = await newestRevision(getFrom(api), inputs);
+      if (newest !== undefined) await startUndeclared(api, newest);
+    });
   return awaitPods(session, inputs, false).catch((error: unknown) => {
     if (!(error instanceof NotReadyError) || error.isWorking) throw error;
     throw new Error(`${error.message}\n${rollbackAdvice(inputs.release, inputs.upgrade)}`);
   });
 }
 
-/** Each container has a Service of its name. */
+/** @param hasBeenReady if so, only a restart is waited for */
+async function awaitPods(
+  session: Session,
+  inputs: ReleaseCheckInputs,
+  hasBeenReady: boolean,
+): Promise<NewPods> {
+  const { kubeconfig, isChart } = inputs;
+  const newest = await withApi(kubeconfig, (api) => newestRevision(getFrom(api), inputs));
+  const objects = newest === undefined ? [] : awaitedObjects(newest);
+  const isRestarted =
+    isChart && (await withApi(kubeconfig, (api) => restartMarked(api, objects, inputs)));
+  if (hasBeenReady && !isRestarted) return {};
+  const pods = await awaitReady(session, inputs, objects);
+  return isChart ? {} : byService(pods);
+}
+
+/** Each container of a release from images has a Service of its name. */
 const byService = (pods: readonly Pod[]): NewPods =>
   Object.fromEntries(
     pods.flatMap((pod) =>

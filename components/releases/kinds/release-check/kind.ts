@@ -1,6 +1,7 @@
 import type { Kind, Session } from "../../../../provider/kind";
 import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
 import { asActivity, awaitOtherReleases } from "../../install/activity";
+import { watchRemoval } from "../../live/chart/removal";
 import { withApi } from "../../live/with-api";
 import { readRecord } from "../../upgrade/record";
 import { hasRevision, isDigest } from "../../../migrations/release-check";
@@ -20,15 +21,17 @@ export const kind: Kind<ReleaseCheckInputs> = {
     revision: "update",
     unfinished: "update",
     timeoutSeconds: "silent",
-    restartSeconds: "silent",
+    isChart: "silent",
+    isTakenOver: "silent",
+    secretsDigest: "update",
     upgrade: "silent",
     secrets: "silent",
   },
   // With --continue-on-error, the engine checks these inputs after Helm has failed, and only then skips the step.
-  optional: ["revision"],
+  optional: ["revision", "secretsDigest"],
   onlyChecks: true,
   id: ({ release }) => release,
-  internal: ["versions", "revision", "unfinished"],
+  internal: ["versions", "revision", "unfinished", "secretsDigest"],
   describe({ op, inputs: { release }, live }) {
     const subject = { release };
     if (op === "delete") return { subject, verb: "stop checking", object: release, isMinor: true };
@@ -57,7 +60,7 @@ export const kind: Kind<ReleaseCheckInputs> = {
 
   create: (session, inputs) => check(session, inputs, true),
   update: (session, olds, news) => check(session, news, !hasRevision(olds)),
-  delete: () => Promise.resolve(),
+  delete: (session, inputs) => (inputs.isChart ? watchRemoval(session, inputs) : Promise.resolve()),
 };
 
 async function check(session: Session, inputs: ReleaseCheckInputs, isFirst: boolean) {

@@ -1,6 +1,7 @@
 import { databaseAt } from "../../../volumes/database-folders";
 import { containersOf, isReady, type Pod } from "../../../kubernetes/live/pods/pod";
-import { type Finding, specOf } from "../../diagnosis/findings";
+import { hasFailed } from "../../diagnosis/diagnose";
+import { type Finding, findingsOf, keepsRunning, specOf } from "../../diagnosis/findings";
 import { isComplete, type Rollout } from "./rollout";
 
 /** A container without a probe is ready until it crashes, so it has to run this long. */
@@ -35,6 +36,7 @@ export class Outlook {
     isOtherStarting: boolean,
     now: number,
   ): Judgement {
+    if (rollout.failures.length > 0) return { outcome: "failed", isStarting: false };
     const unprobed = rollout.pods.flatMap((pod) => this.unprobedIn(pod, now));
     if (isComplete(rollout) && unprobed.every(({ seconds }) => seconds >= steadySeconds))
       return { outcome: "ready", isStarting: false };
@@ -43,19 +45,25 @@ export class Outlook {
       ...findings
         .filter(({ condition }) => condition === "pulling" || condition === "starting")
         .map(({ pod, container }) => keyOf(pod, container?.name)),
-      ...unprobed.flatMap(({ key, seconds, isDatabase }) =>
-        seconds < (isDatabase ? databaseSeconds : steadySeconds) ? key : [],
-      ),
+      ...unprobed.filter(isYoung).map(({ key }) => key),
     ];
+    const isExcused =
+      isOtherStarting || rollout.neighbours.some((pod) => this.isStarting(pod, now));
     for (const pod of rollout.pods)
       for (const { name, restartCount = 0 } of containersOf(pod)) {
         const key = keyOf(pod, name);
-        if (isOtherStarting || starting.some((other) => other !== key))
+        if (isExcused || starting.some((other) => other !== key && other !== keyOf(pod)))
           this.excused.set(key, restartCount);
       }
     // Each is looked at, so that its time counts from now.
     const certain = findings.filter((finding) => this.isCertain(finding, rollout, now));
     return { outcome: certain.length > 0 ? "failed" : "waiting", isStarting: starting.length > 0 };
+  }
+
+  /** An operator may prepare a database with a Job. */
+  private isStarting(neighbour: Pod, now: number): boolean {
+    if (!isReady(neighbour)) return !findingsOf(neighbour, []).some(hasFailed);
+    return !keepsRunning(neighbour) || this.unprobedIn(neighbour, now).some(isYoung);
   }
 
   private isCertain({ pod, container, condition }: Finding, rollout: Rollout, now: number) {
@@ -68,7 +76,7 @@ export class Outlook {
     if (restartCount < certainRestarts) return false;
     // An application may be waiting for this one, and would excuse it for ever.
     if (reason === "OOMKilled" || isDatabase(pod, name)) return true;
-    const others = rollout.pods.filter((other) => other !== pod && isReady(other));
+    const others = [...rollout.pods, ...rollout.neighbours].filter(isReady);
     // The API's timestamps sort as text.
     const hasSeenAll = others.every((other) => readySince(other) <= startedAt);
     return hasSeenAll && restartCount > (this.excused.get(key) ?? -1);
@@ -89,6 +97,9 @@ export class Outlook {
     return (now - this.seen.get(key)!) / 1000;
   }
 }
+
+const isYoung = ({ seconds, isDatabase }: { seconds: number; isDatabase: boolean }) =>
+  seconds < (isDatabase ? databaseSeconds : steadySeconds);
 
 const keyOf = ({ metadata }: Pod, container = "") => `${metadata.name}/${container}`;
 

@@ -3,12 +3,18 @@ import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import type { Revision } from "../../../kubernetes/live/api/helm-records";
 
 /** Helm would copy a label to the next revision. */
-const annotation = "croft.internal/checked";
+export const checkedAnnotation = "croft.internal/checked";
 
-export const hasPassed = ({ annotations }: Revision) => annotation in annotations;
+export const hasPassed = ({ annotations }: Revision) => checkedAnnotation in annotations;
 
-export async function markPassed(api: KubernetesApi, { path }: Revision): Promise<void> {
-  const body = { metadata: { annotations: { [annotation]: "true" } } };
+export const markPassed = (api: KubernetesApi, revision: Revision) =>
+  annotate(api, revision, "true");
+
+export const markUnchecked = (api: KubernetesApi, revision: Revision) =>
+  annotate(api, revision, null);
+
+async function annotate(api: KubernetesApi, { path }: Revision, value: string | null) {
+  const body = { metadata: { annotations: { [checkedAnnotation]: value } } };
   await api.request({ method: "PATCH", path, type: "application/merge-patch+json", body });
 }
 

@@ -1,65 +1,99 @@
-import type { Get } from "../../../kubernetes/live/api/helm-records";
-import type { Metadata } from "../../../kubernetes/live/api/types";
+import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { type Get, getFrom, type StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { isReady, type Pod, shouldRun } from "../../../kubernetes/live/pods/pod";
-import type { Named } from "../../../lifecycle/steps";
+import { at, isCustomResource } from "../../charts/objects";
 import { itemsAt } from "../../upgrade/cluster";
+import { type Released, releasedObjects } from "../release-objects/manifest";
+import { awaitedKinds, type Share, type Workload } from "./workloads";
 
-/** A Deployment or a ReplicaSet. */
-interface Workload {
-  readonly metadata: Metadata;
-  readonly spec: { readonly replicas: number };
-  readonly status: {
-    readonly observedGeneration?: number;
-    readonly conditions?: readonly { readonly type: string; readonly message?: string }[];
-  };
-}
-
-/** The state of a release from images, whose workloads are Deployments. */
+/** The state of a release's workloads. */
 export interface Rollout {
   /** The pods that are meant to run, and have the newest template. */
   readonly pods: readonly Pod[];
   /** Why pods are missing: "the old pod of db is stopping". */
   readonly missing: readonly string[];
+  /** A sentence for each workload that Kubernetes has given up. */
+  readonly failures: readonly string[];
+  /** The broken pods of a former template, which their StatefulSet would wait for without end. */
+  readonly blocking: readonly Pod[];
+  /** The other pods of its namespaces, such as the database that an operator makes for it. */
+  readonly neighbours: readonly Pod[];
   /** Whether a pod is being deleted, and still has its share of a node. */
   readonly isStopping: boolean;
 }
 
-export const isComplete = ({ pods, missing }: Rollout) =>
-  missing.length === 0 && pods.every(isReady);
+export const isComplete = ({ pods, missing, failures }: Rollout) =>
+  missing.length + failures.length === 0 && pods.every(isReady);
 
-const revisionOf = ({ metadata }: Workload) =>
-  metadata.annotations?.["deployment.kubernetes.io/revision"];
+/** The objects of a revision that take time to work, each with its namespace. */
+export function awaitedObjects({ manifest, name, namespace }: StoredRelease): Released[] {
+  const needsAddress = (service: Released) =>
+    at(service, "spec.type") === "LoadBalancer" && !at(service, "spec.externalIPs.0");
+  return releasedObjects(manifest, name, namespace)
+    .filter((object) => Object.hasOwn(awaitedKinds, object.kind) && !isCustomResource(object))
+    .filter((object) => object.kind !== "Service" || needsAddress(object))
+    .map((object) => ({
+      ...object,
+      metadata: { ...object.metadata, namespace: object.metadata.namespace || namespace },
+    }));
+}
 
-const ownedBy = <Owned extends Pod | Workload>(all: readonly Owned[], owner?: Workload) =>
-  all.filter(({ metadata }) => owner && metadata.ownerReferences?.[0]?.uid === owner.metadata.uid);
-
-export async function readRollout(get: Get, { release, namespace }: Named): Promise<Rollout> {
-  const selector = encodeURIComponent(`app.kubernetes.io/instance=${release}`);
-  const list = <Item>(group: string, kind: string) =>
-    itemsAt<Item>(get, `/${group}/v1/namespaces/${namespace}/${kind}?labelSelector=${selector}`);
-  const [deployments, replicaSets, all] = await Promise.all([
-    list<Workload>("apis/apps", "deployments"),
-    list<Workload>("apis/apps", "replicasets"),
-    list<Pod>("api", "pods"),
-  ]);
-  const stopping = all.filter(({ metadata }) => metadata.deletionTimestamp !== undefined);
-  const parts = deployments.map((deployment) => {
-    const { metadata, spec, status } = deployment;
-    const own = ownedBy(replicaSets, deployment);
-    const newest = own.find((one) => revisionOf(one) === revisionOf(deployment));
-    // Until then, the newest ReplicaSet is the one that Helm has just replaced.
-    const isSeen = status.observedGeneration === metadata.generation;
-    const pods = isSeen ? ownedBy(all, newest).filter(shouldRun) : [];
-    if (isSeen && pods.length >= spec.replicas) return { pods, missing: [] };
-    const refusal = status.conditions?.find(({ type }) => type === "ReplicaFailure")?.message;
-    const reason = own.some((one) => ownedBy(stopping, one).length > 0)
-      ? `the old pod of ${metadata.name} is stopping`
-      : `${metadata.name} lacks a pod${refusal === undefined ? "" : `: ${refusal}`}`;
-    return { pods, missing: [reason] };
-  });
+/** @param objects from `awaitedObjects` */
+export async function readRollout(get: Get, objects: readonly Released[]): Promise<Rollout> {
+  const namespaces = [...new Set(objects.map(({ metadata }) => metadata.namespace!))];
+  const found = await Promise.all(
+    namespaces.map((namespace) =>
+      readNamespace(
+        get,
+        namespace,
+        objects.filter(({ metadata }) => metadata.namespace === namespace),
+      ),
+    ),
+  );
+  const shares = found.flatMap(({ shares }) => shares);
+  const owned = shares.flatMap(({ owned = [] }) => owned);
   return {
-    pods: parts.flatMap(({ pods }) => pods),
-    missing: parts.flatMap(({ missing }) => missing),
-    isStopping: stopping.length > 0,
+    pods: shares.flatMap(({ pods = [] }) => pods),
+    missing: shares.flatMap(({ missing }) => missing ?? []),
+    failures: shares.flatMap(({ failure }) => failure ?? []),
+    blocking: shares.flatMap(({ blocking = [] }) => blocking),
+    neighbours: found
+      .flatMap(({ pods }) => pods)
+      .filter((pod) => shouldRun(pod) && !owned.includes(pod)),
+    isStopping: owned.some(({ metadata }) => metadata.deletionTimestamp !== undefined),
   };
+}
+
+async function readNamespace(get: Get, namespace: string, objects: readonly Released[]) {
+  const list = <Item>(group: string, kind: string) =>
+    itemsAt<Item>(get, `/${group}/v1/namespaces/${namespace}/${kind.toLowerCase()}s`);
+  const kinds = [...new Set(objects.map(({ kind }) => kind))];
+  // First, so that the pods are at least as new as what their controllers have observed.
+  const lists = await Promise.all(
+    kinds.map((kind) => list<Workload>(awaitedKinds[kind]!.group, kind)),
+  );
+  const [pods, replicaSets] = await Promise.all([
+    list<Pod>("api", "Pod"),
+    kinds.includes("Deployment") ? list<Workload>("apis/apps", "ReplicaSet") : [],
+  ]);
+  const shares = objects.map(({ kind, metadata: { name } }): Share => {
+    const live = lists[kinds.indexOf(kind)]!.find(({ metadata }) => metadata.name === name);
+    if (live) return awaitedKinds[kind]!.shareOf(live, { pods, replicaSets, now: new Date() });
+    // These may go once they are done.
+    return kind === "Job" || kind === "Pod" ? {} : { missing: `${kind} ${name} does not exist` };
+  });
+  return { pods, shares };
+}
+
+/** Reads a rollout, and deletes the pods that block it. */
+export async function advanceRollout(
+  api: KubernetesApi,
+  objects: readonly Released[],
+): Promise<Rollout> {
+  const rollout = await readRollout(getFrom(api), objects);
+  for (const { metadata } of rollout.blocking) {
+    const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
+    await api.request({ method: "DELETE", path });
+  }
+  return rollout;
 }

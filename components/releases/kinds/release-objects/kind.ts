@@ -9,9 +9,12 @@ import {
 } from "../../../kubernetes/live/api/helm-records";
 import { describeOperation, type Lease } from "../../../lifecycle/lease";
 import { defaultNamespaceRefusal } from "../../../migrations/default-namespace";
+import { takenOverAs } from "../../../migrations/helm-wait";
 import { asActivity } from "../../install/activity";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
+import { awaitRemoval } from "../../live/chart/removal";
+import { markUsersOfOwnSecret } from "../../live/chart/restart";
 import { missingPaths } from "../../live/missing-paths";
 import { repairedWorkloads, unkeptRefusals } from "../../live/unkept-data";
 import { withApi } from "../../live/with-api";
@@ -24,12 +27,18 @@ import { ManifestError } from "./manifest";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, outageWarning, refuseSkippedEdit } from "./outage";
 import { find, type Found, readRelease, readWithRetries } from "./read";
-import { lastDeployed, markFailed, supersedeBy, wasApplied } from "./record";
+import { lastDeployed, markFailed, newestRevision, supersedeBy, wasApplied } from "./record";
 import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";
 import { lasting, survey, type Surveyed } from "./survey";
-import { adoptionRefusals, hasOtherVersions, isWorkload, withUpgrade } from "../../upgrade/read";
+import {
+  adoptionRefusals,
+  changesOwnSecret,
+  hasOtherVersions,
+  isWorkload,
+  withUpgrade,
+} from "../../upgrade/read";
 
 export const kind: Kind<ReleaseObjectsInputs> = {
   type: "croft:releases:ReleaseObjects",
@@ -44,10 +53,15 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     versions: "update",
     upgrade: "silent",
     chart: "silent",
+    secretsDigest: "update",
+    takenOverAs: "kept",
     confidential: "silent",
     differences: "update",
     comparison: "update",
   },
+
+  optional: ["secretsDigest", "takenOverAs"],
+  internal: ["secretsDigest"],
 
   id: ({ cluster, namespace, release }) => `${cluster}/${namespace}/${release}`,
 
@@ -57,7 +71,9 @@ export const kind: Kind<ReleaseObjectsInputs> = {
   driftLabel: (_inputs, [input, ...rest]) =>
     input === "versions" ? undefined : rest.join(" ") || input,
 
-  async read(reader, declared) {
+  async read(reader, stored) {
+    const takenOver = takenOverAs(stored);
+    const declared = { ...stored, ...takenOver };
     const seen = await readRelease(declared);
     noteAvailability(declared, "api" in seen && !seen.isDetour);
     if ("reasons" in seen) {
@@ -65,6 +81,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
       const isOutage = !seen.reasons.some((reason) => reason instanceof ManifestError);
       return {
         inputs: { ...declared, comparison: `unknown: ${reasons.join("; ")}` },
+        outputs: takenOver,
         ...(isOutage && { warnings: [outageWarning] }),
       };
     }
@@ -73,7 +90,9 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     const warnings = [...answered.warnings, ...(answered.isDetour ? [outageWarning] : [])];
     const found = { ...answered, warnings };
     const live = liveOf(found, declared);
-    return live && withUpgrade(reader, live, found, declared);
+    if (live === undefined) return undefined;
+    const outputs = { ...live.outputs, ...takenOver };
+    return withUpgrade(reader, { ...live, outputs }, found, declared);
   },
 
   async refuse(reader, { chart, ...declared }, live) {
@@ -104,15 +123,24 @@ export const kind: Kind<ReleaseObjectsInputs> = {
   },
 
   /** The release may be older than this state, and its objects may have been edited. */
-  create: (session, inputs) => asActivity(() => restore(session, inputs, inputs.values)),
+  async create(session, inputs) {
+    const outputs = await asActivity(() => restore(session, inputs, inputs.values));
+    return { ...outputs, ...takenOverAs(inputs) };
+  },
 
   /** Compares everything again: earlier steps of this run may have corrected some of it. */
   async update(session, olds, news) {
     refuseSkippedEdit(olds, news);
-    return asActivity(() => restore(session, news, olds.values));
+    const outputs = await asActivity(() => restore(session, news, olds.values));
+    if (changesOwnSecret(olds, news))
+      await withApi(news.kubeconfig, async (api) => {
+        const newest = await newestRevision(getFrom(api), news);
+        if (newest !== undefined) await markUsersOfOwnSecret(api, newest);
+      });
+    return { ...outputs, ...takenOverAs(news) };
   },
 
-  async delete() {},
+  delete: (session, { release }) => awaitRemoval(session, release),
 };
 
 /** The state may lack such a chart. A cluster that does not answer yet has none. */

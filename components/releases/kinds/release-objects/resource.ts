@@ -22,6 +22,10 @@ export interface ReleaseObjectsInputs {
   readonly upgrade: UpgradePlan;
   /** False for a release from images, and for a chart with `prerender: false`. */
   readonly chart: ChartInputs | false;
+  /** Of the values in a chart's Secret `RELEASE-secrets`; secret. An update restarts the pods that use it. @default absent: it has none */
+  readonly secretsDigest?: string;
+  /** Never declared. @see migrations/helm-wait.ts */
+  readonly takenOverAs?: string;
   /** Whether any field of its objects may hold a secret, in which case differences quote no values. */
   readonly confidential: boolean;
   /**
@@ -38,12 +42,16 @@ export interface ReleaseObjectsInputs {
  * The objects of a Helm release as in its newest deployed record. Helm itself compares only values and chart, and never
  * reads the objects again. What was deleted or edited is shown field by field and restored; fields that were not released
  * are left alone, except in the containers of a release from images. Before Helm changes the versions, the release is backed
- * up. Delete does nothing: the release removes its objects.
+ * up. Delete only waits until the objects of a chart are gone, which Helm has deleted.
  */
 export class ReleaseObjects extends kindResource<
   ReleaseObjectsInputs,
   "differences" | "comparison"
->("croft:releases:ReleaseObjects", { differences: {}, comparison: "compared" }, ["description"]) {
+>("croft:releases:ReleaseObjects", { differences: {}, comparison: "compared" }, [
+  "description",
+  "takenOverAs",
+]) {
   /** The description that the release is declared with: "Croft, instead of revision 7". */
   declare readonly description: pulumi.Output<string>;
+  declare readonly takenOverAs: pulumi.Output<string>;
 }

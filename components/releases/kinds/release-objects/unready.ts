@@ -23,24 +23,30 @@ export async function unreadyPods(get: Get, stored: StoredRelease): Promise<stri
 }
 
 /**
- * The pods of each workload of a release, and the path of their collection in the API.
+ * The pods of each workload of a release and of each hook that is running or has failed, and the path of their collection in the API.
  * @throws ManifestError, and whatever `get` does
  */
 export function podsByWorkload(
   get: Get,
-  { manifest, name, namespace }: StoredRelease,
+  { manifest, hooks = [], name, namespace }: StoredRelease,
 ): Promise<{ readonly path: string; readonly pods: readonly Pod[] }[]> {
-  const workloads = releasedObjects(manifest, name, namespace).filter(
-    (one) => labelsOfPods(one) !== "",
+  const unfinished = hooks.filter((hook) =>
+    ["Running", "Failed"].includes(hook.last_run?.phase ?? ""),
   );
+  const workloads = [...unfinished.map((hook) => hook.manifest ?? ""), manifest]
+    .flatMap((text) => releasedObjects(text, name, namespace))
+    .filter((object) => object.kind === "Pod" || labelsOfPods(object) !== "");
   return Promise.all(workloads.map((object) => podsOfWorkload(get, object, namespace)));
 }
 
 /** @param namespace of a workload that names none */
-export async function podsOfWorkload(get: Get, object: Released, namespace: string) {
+async function podsOfWorkload(get: Get, object: Released, namespace: string) {
   const path = `/api/v1/namespaces/${object.metadata.namespace ?? namespace}/pods`;
-  const selector = encodeURIComponent(labelsOfPods(object));
-  const list = await get(`${path}?labelSelector=${selector}`, "application/json");
+  const query =
+    object.kind === "Pod"
+      ? `fieldSelector=${encodeURIComponent(`metadata.name=${object.metadata.name}`)}`
+      : `labelSelector=${encodeURIComponent(labelsOfPods(object))}`;
+  const list = await get(`${path}?${query}`, "application/json");
   return { path, pods: (list as { items?: readonly Pod[] } | undefined)?.items ?? [] };
 }
 

@@ -5,7 +5,8 @@ import { getFrom, type StoredRelease } from "../../../kubernetes/live/api/helm-r
 import type { Named } from "../../../lifecycle/steps";
 import { type ObjectChange, objectChanges } from "../../charts/changes";
 import { isController } from "../../charts/containers";
-import { staleWorkloads } from "../../charts/restarts";
+import { at, hookEventsOf, listAt } from "../../charts/objects";
+import { staleWorkloads, withNewTemplate } from "../../charts/restarts";
 import { type Released, releasedObjects } from "../../kinds/release-objects/manifest";
 import { lastDeployed, wasApplied } from "../../kinds/release-objects/record";
 import { type Place, Resources, within } from "../../kinds/release-objects/resources";
@@ -23,7 +24,7 @@ export interface RevisionChange extends NextRevision {
   readonly base: StoredRelease;
   readonly olds: readonly Released[];
   readonly changes: readonly ObjectChange[];
-  /** The workloads that cannot be changed in place. */
+  /** The workloads that cannot be changed in place, and the Jobs that run again. */
   readonly recreated: readonly LiveWorkload[];
   /** The others that would keep running on their former configuration. */
   readonly restarted: readonly LiveWorkload[];
@@ -43,16 +44,44 @@ export async function compareNext(
   const next = await renderNext(declared, true);
   const changes = objectChanges(olds, next.objects, namespace);
   const workloads = await liveWorkloads(api, next.objects, declared);
-  const verdicts = await Promise.all(workloads.map((workload) => needsRecreation(api, workload)));
-  const stale = staleWorkloads(changes, next.objects, chart.generated, namespace);
+  // A chart may make its Secret in a hook, so that another hook can read it.
+  const oldHooks = (base.hooks ?? []).flatMap(({ manifest = "" }) =>
+    releasedObjects(manifest, release, namespace),
+  );
+  const hookChanges = objectChanges(oldHooks, next.hooks, namespace).filter(
+    (change) => change.next && hookEventsOf(change.next).includes("upgrade"),
+  );
+  const stale = staleWorkloads(
+    [...changes, ...hookChanges],
+    next.objects,
+    chart.generated,
+    namespace,
+  );
+  const isStale = ({ object }: LiveWorkload) => stale.includes(object);
+  const verdicts = await Promise.all(
+    workloads.map(async (workload) =>
+      workload.object.kind === "Job"
+        ? withNewTemplate(changes).includes(workload.object) ||
+          deservesRetry(workload, isStale(workload))
+        : needsRecreation(api, workload),
+    ),
+  );
+  const kept = workloads.filter((_, index) => !verdicts[index]);
   return {
     ...next,
     base,
     olds,
     changes,
-    recreated: workloads.filter((_, index) => verdicts[index]),
-    restarted: workloads.filter(({ object }, index) => !verdicts[index] && stale.includes(object)),
+    recreated: workloads.filter((workload) => !kept.includes(workload)),
+    restarted: kept.filter(isStale).filter(({ object }) => isController(object)),
   };
+}
+
+/** The change may be what corrects a Job. @param isStale whether its configuration changes */
+function deservesRetry({ live }: LiveWorkload, isStale: boolean): boolean {
+  const conditions = listAt(live, "status.conditions").map(({ type }) => type);
+  if (conditions.includes("Complete")) return false;
+  return isStale || conditions.includes("Failed") || Boolean(at(live, "status.failed"));
 }
 
 export async function liveWorkloads(
@@ -61,7 +90,8 @@ export async function liveWorkloads(
   { release, namespace }: Named,
 ): Promise<LiveWorkload[]> {
   const resources = new Resources(api);
-  const found = objects.filter(isController).map(async (object) => {
+  const workloads = objects.filter((object) => isController(object) || object.kind === "Job");
+  const found = workloads.map(async (object) => {
     const place = await resources.placeOf(object, namespace);
     const live = place && (await api.request<Fields>({ method: "GET", path: place.path }));
     if (place === undefined || live === undefined) return [];

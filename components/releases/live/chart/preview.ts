@@ -18,8 +18,9 @@ import {
 import { isController } from "../../charts/containers";
 import { helmBinary } from "../../charts/helm";
 import { describeMissingKind, isDefinedInRun } from "../../charts/kinds";
-import { hookEventsOf, isCustomResource, nameOf } from "../../charts/objects";
+import { isCustomResource, isPreUpgradeHook, nameOf } from "../../charts/objects";
 import { hasEdits } from "../../charts/post-render";
+import { describeRestart } from "../../charts/restarts";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
 import type { Released } from "../../kinds/release-objects/manifest";
@@ -168,7 +169,7 @@ async function inspectRevision(
     await Promise.all(changes.map((one) => apiRefusal(api, resources, one, declared)))
   ).flat();
   // Such a hook may delete what cannot be changed in place.
-  const mayPass = hooks.some((one) => hookEventsOf(one).includes("pre-upgrade"));
+  const mayPass = hooks.some(isPreUpgradeHook);
   const isUnnoticedUpgrade =
     sameVersions(versionsIn(base), versions) &&
     sameVersions(versionsIn(newest), versions) &&
@@ -187,11 +188,12 @@ async function inspectRevision(
   ];
   const details = [
     ...describeObjectChanges(changes),
-    ...recreated.map(
-      ({ object }) =>
-        `${nameOf(object)} cannot be changed in place, so it is stopped and recreated; its claims stay`,
+    ...recreated.map(({ object }) =>
+      object.kind === "Job"
+        ? `${nameOf(object)} is recreated, and runs again`
+        : `${nameOf(object)} cannot be changed in place, so it is stopped and recreated; its claims stay`,
     ),
-    ...restarted.map(({ object }) => `${nameOf(object)} restarts for its new configuration`),
+    ...restarted.map(({ object }) => describeRestart(object)),
   ];
   return {
     details: details.map((line) => `${release}: ${masked(line, chart)}`),
@@ -219,7 +221,7 @@ async function apiRefusal(
   const object = within(next, place);
   try {
     await api.request(
-      old === undefined || isController(next)
+      old === undefined || isController(next) || next.kind === "Job"
         ? {
             method: "POST",
             path: place.path.replace(/\/[^/]+$/, "?dryRun=All"),

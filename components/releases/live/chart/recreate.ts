@@ -1,9 +1,12 @@
-/** Makes way for a workload whose selector or claim templates change, which Helm then creates again. */
+/** Makes way for a workload that cannot be changed in place, which Helm then creates again. */
 import type { Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import type { Fields } from "../../../kubernetes/live/api/fields";
+import { poll, pollUntil } from "../../../../provider/poll";
+import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
+import { type Fields, fieldsOf } from "../../../kubernetes/live/api/fields";
+import { getFrom } from "../../../kubernetes/live/api/helm-records";
 import { at, listAt, nameOf } from "../../charts/objects";
+import { isComplete, readRollout } from "../../kinds/release-check/rollout";
+import { within } from "../../kinds/release-objects/resources";
 import type { LiveWorkload } from "./next-revision";
 
 type Progress = Pick<Session, "signal" | "progress">;
@@ -32,6 +35,41 @@ export async function deleteWorkload(
     throw new Error(
       `the old pods of ${nameOf(object)} have not ended after ${seconds} s; bring their node back, and run \`npx croft up\` again`,
     );
+}
+
+/**
+ * A pre-upgrade hook may need the old version, so the workload returns in its new form with its former pods, which Helm then updates.
+ * If these do not fit that form, or do not become ready, the hook has to do without.
+ */
+export async function startFormerPods(
+  session: Progress,
+  api: KubernetesApi,
+  { object, place, live }: LiveWorkload,
+  seconds: number,
+): Promise<void> {
+  const labelsOf = (workload: unknown) => fieldsOf(at(workload, "spec.template.metadata.labels"));
+  const template = {
+    metadata: {
+      annotations: at(live, "spec.template.metadata.annotations"),
+      labels: { ...labelsOf(live), ...labelsOf(object) },
+    },
+    spec: at(live, "spec.template.spec"),
+  };
+  const replicas = at(live, "spec.replicas");
+  const interim = { ...object, spec: { ...fieldsOf(object["spec"]), replicas, template } };
+  const path = place.path.replace(/\/[^/]+$/, "");
+  try {
+    const body = within(interim, place);
+    await api.request({ method: "POST", path, type: "application/json", body });
+  } catch (error) {
+    if (error instanceof RefusedError && error.reason === "Invalid") return;
+    throw error;
+  }
+  session.progress(`starting ${nameOf(object)} again for the pre-upgrade hook`);
+  const awaited = [within(interim, place)];
+  await pollUntil(session, seconds, async () =>
+    isComplete(await readRollout(getFrom(api), awaited)),
+  );
 }
 
 /** With `whenDeleted: Delete`, a StatefulSet owns its claims. Its controller gives up only those of pods that exist. */

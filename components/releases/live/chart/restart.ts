@@ -1,17 +1,20 @@
 /**
  * Restarts the workloads of a chart whose configuration has changed. Each is marked before Helm runs, so that an interrupted run
- * loses no restart. After Helm, the mark is copied to its pods' template, which has no effect a second time.
+ * loses no restart. The mark is a digest of its template, since one that Helm changes gets new pods in any case.
  */
+import { sha256 } from "../../../../provider/text";
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { annotationsOf } from "../../../kubernetes/live/api/fields";
-import { getFrom } from "../../../kubernetes/live/api/helm-records";
-import { type Pod, shouldRun } from "../../../kubernetes/live/pods/pod";
+import {
+  getFrom,
+  listRevisions,
+  type StoredRelease,
+} from "../../../kubernetes/live/api/helm-records";
 import type { Named } from "../../../lifecycle/steps";
 import { at } from "../../charts/objects";
-import type { Rollout } from "../../kinds/release-check/rollout";
-import { releasedObjects } from "../../kinds/release-objects/manifest";
-import { newestRevision } from "../../kinds/release-objects/record";
-import { podsOfWorkload } from "../../kinds/release-objects/unready";
+import { usersOfOwnSecret } from "../../charts/restarts";
+import { markUnchecked } from "../../kinds/release-check/passed";
+import type { Released } from "../../kinds/release-objects/manifest";
 import { type LiveWorkload, liveWorkloads } from "./next-revision";
 
 const annotation = "croft.internal/configured";
@@ -19,55 +22,44 @@ const annotation = "croft.internal/configured";
 const patch = (api: KubernetesApi, { place }: LiveWorkload, body: object) =>
   api.request({ method: "PATCH", path: place.path, type: "application/merge-patch+json", body });
 
+const annotated = (value: string | null) => ({
+  metadata: { annotations: { [annotation]: value } },
+});
+
+const templateDigest = ({ live }: LiveWorkload) =>
+  sha256(JSON.stringify(at(live, "spec.template"))).slice(0, 16);
+
 /** One that is stopped for its backup starts on the new configuration in any case. */
 export async function markForRestart(api: KubernetesApi, workload: LiveWorkload): Promise<void> {
   if (at(workload.live, "spec.replicas") === 0) return;
-  const annotations = { [annotation]: new Date().toISOString() };
-  await patch(api, workload, { metadata: { annotations } });
+  await patch(api, workload, annotated(templateDigest(workload)));
 }
 
-/** @returns the workloads that have a mark */
-export async function restartMarked(api: KubernetesApi, named: Named): Promise<LiveWorkload[]> {
-  const newest = await newestRevision(getFrom(api), named);
-  const objects = releasedObjects(newest?.manifest ?? "", named.release, named.namespace);
-  const marked = (await liveWorkloads(api, objects, named)).filter(markOf);
-  for (const workload of marked) {
-    const annotations = { [annotation]: markOf(workload) };
-    await patch(api, workload, { spec: { template: { metadata: { annotations } } } });
-  }
-  return marked;
-}
-
-/** Helm may remove the copy with the other annotations of a template, and the mark would then restart its pods again. */
-export async function removeMark(api: KubernetesApi, workload: LiveWorkload): Promise<void> {
-  await patch(api, workload, { metadata: { annotations: { [annotation]: null } } });
-}
-
-const markOf = ({ live }: LiveWorkload) => annotationsOf(live)[annotation];
-
-export async function readRestarts(
+/** After a change of the Secret `RELEASE-secrets`, for which Helm makes no revision of the chart. */
+export async function markUsersOfOwnSecret(
   api: KubernetesApi,
-  marked: readonly LiveWorkload[],
-  namespace: string,
-): Promise<Rollout> {
-  const parts = await Promise.all(
-    marked.map(async (workload) => {
-      const { object, live } = workload;
-      const { pods: all } = await podsOfWorkload(getFrom(api), object, namespace);
-      const isRestarted = ({ metadata }: Pod) =>
-        metadata.annotations?.[annotation] === markOf(workload);
-      const pods = all.filter(isRestarted).filter(shouldRun);
-      const wanted = Number(at(live, "spec.replicas") ?? at(live, "status.desiredNumberScheduled"));
-      return {
-        pods,
-        missing: pods.length < wanted ? [`${object.metadata.name} is restarting`] : [],
-        isStopping: all.some(({ metadata }) => metadata.deletionTimestamp !== undefined),
-      };
-    }),
-  );
-  return {
-    pods: parts.flatMap(({ pods }) => pods),
-    missing: parts.flatMap(({ missing }) => missing),
-    isStopping: parts.some(({ isStopping }) => isStopping),
-  };
+  newest: StoredRelease,
+): Promise<void> {
+  const { name: release, namespace } = newest;
+  const users = await liveWorkloads(api, usersOfOwnSecret(newest), { release, namespace });
+  if (users.length === 0) return;
+  for (const workload of users) await markForRestart(api, workload);
+  const [revision] = await listRevisions(getFrom(api), namespace, release);
+  await markUnchecked(api, revision!);
+}
+
+/** @returns whether any of these objects had a mark */
+export async function restartMarked(
+  api: KubernetesApi,
+  objects: readonly Released[],
+  named: Named,
+): Promise<boolean> {
+  const markOf = ({ live }: LiveWorkload) => annotationsOf(live)[annotation];
+  const marked = (await liveWorkloads(api, objects, named)).filter(markOf);
+  const restart = { spec: { template: annotated(new Date().toISOString()) } };
+  for (const workload of marked) {
+    const hasSamePods = markOf(workload) === templateDigest(workload);
+    await patch(api, workload, { ...annotated(null), ...(hasSamePods && restart) });
+  }
+  return marked.length > 0;
 }

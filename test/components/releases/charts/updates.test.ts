@@ -60,20 +60,26 @@ test.each([
 
 const ofClaim = { persistentVolumeClaim: { claimName: "wiki" } };
 
+const postRendered = (workload: Released): unknown =>
+  parse(postRender(stringify(workload), { pins: {}, hasClaims: true }));
+
+test("a single pod that writes to a claim has ended before its successor is placed", () => {
+  const matchLabels = { "croft.internal/writer": expect.any(String) as unknown };
+  const terms = [{ topologyKey: "kubernetes.io/os", labelSelector: { matchLabels } }];
+  const workload = postRendered(withVolume(ofClaim, { strategy: { rollingUpdate: {} } }));
+  expect(workload).toHaveProperty("spec.strategy", { type: "Recreate" });
+  expect(workload).toMatchObject({ spec: { template: { metadata: { labels: matchLabels } } } });
+  expect(workload).toHaveProperty("spec.template.spec.affinity.podAntiAffinity", {
+    requiredDuringSchedulingIgnoredDuringExecution: terms,
+  });
+});
+
 test.each([
-  [
-    "writes to a claim",
-    withVolume(ofClaim, { strategy: { rollingUpdate: {} } }),
-    { type: "Recreate" },
-  ],
-  ["only reads one", withVolume(ofClaim, {}, true), undefined],
-  ["has several replicas", withVolume(ofClaim, { replicas: 2 }), undefined],
-  ["has no claim", withVolume(ofMap), undefined],
-])("a Deployment that %s gets the right strategy", (_, workload, strategy) =>
-  expect(parse(postRender(stringify(workload), { pins: {}, hasClaims: true }))).toEqual({
-    ...workload,
-    spec: { ...(workload["spec"] as object), strategy },
-  }),
+  ["only reads a claim", withVolume(ofClaim, {}, true)],
+  ["has several replicas", withVolume(ofClaim, { replicas: 2 })],
+  ["has no claim", withVolume(ofMap)],
+])("a Deployment that %s stays as it is", (_, workload) =>
+  expect(postRendered(workload)).toEqual(workload),
 );
 
 test.each([
