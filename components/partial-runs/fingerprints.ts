@@ -44,6 +44,7 @@ const ownContainerFields: readonly (keyof Container)[] = [
 const ownChartFacts: readonly (keyof ChartFacts)[] = [
   "apiVersions",
   "crds",
+  "helmWaits",
   "images",
   "nodePorts",
   "privileges",
