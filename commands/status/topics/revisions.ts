@@ -40,8 +40,7 @@ function parse(row: string): Revision {
 export const withRevisions = (cluster: Topic): Topic => ({
   questions: (site, host) => ({
     ...cluster.questions(site, host),
-    ...(host.roles.includes("control-plane") &&
-      site.releases.length > 0 && { revisions: question }),
+    ...(host.roles.includes("control-plane") && { revisions: question }),
   }),
 
   judge(survey) {

@@ -11,21 +11,20 @@ import {
   summaryOf,
 } from "../diagnosis/diagnose";
 import { skippedHookAdvice } from "../charts/hooks";
-import { advanceRollout, awaitedObjects } from "../kinds/release-check/rollout";
 import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying";
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
 import { newestRevision } from "../kinds/release-objects/record";
-import { getFrom, isUnfinished } from "../../kubernetes/live/api/helm-records";
+import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
 import { readRecord } from "../upgrade/record";
 import type { ChartInputs } from "../live/chart/render";
 import { withApi } from "../live/with-api";
 import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";
+import { HelmAssistant } from "./helm-assistant";
 import { prepareChart } from "./prepare-chart";
 import { SlowImages } from "./slow-images";
-import { startUndeclared } from "./undeclared-replicas";
 
 /** Most releases are ready, and all unchanged ones are done, before their pods are first read. */
 const intervalSeconds = 5;
@@ -73,6 +72,8 @@ export interface Turn {
  */
 export class Installations {
   private readonly slots: Slots;
+  /** The releases that have their turn, and in which nothing has failed. */
+  private readonly starting = new Set<string>();
   /** Why pods were last found not ready, by release. After a timeout, Helm deletes the workloads that an upgrade has added. */
   private readonly lastDiagnoses = new Map<string, readonly Diagnosis[]>();
 
@@ -132,15 +133,22 @@ export class Installations {
   private async watch(one: Installation, { helm, ready }: Steps, onFailure: () => void) {
     // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
     const done = valueOf(ready.urn).then(() => true);
+    const assistant = new HelmAssistant(one);
+    this.starting.add(one.release);
+    void done.then(() => this.starting.delete(one.release));
     let isHelmsTurn = one.isChart;
     void valueOf(helm.urn).then(() => (isHelmsTurn = false));
     // If the run is cancelled, no answer comes, and the timer must not keep the program alive.
     const interval = () =>
       pause((isHelmsTurn ? helmIntervalSeconds : intervalSeconds) * 1000, false, { ref: false });
     while (!(await Promise.race([done, interval()]))) {
-      if (isHelmsTurn) await this.ask((api) => assistHelm(api, one), undefined);
+      const isOtherStarting = [...this.starting].some((release) => release !== one.release);
+      if (isHelmsTurn) await this.ask((api) => assistant.assist(api, isOtherStarting), undefined);
       const diagnoses = await this.diagnoses(one);
-      if (diagnoses.some(hasFailed)) onFailure();
+      if (diagnoses.some(hasFailed)) {
+        this.starting.delete(one.release);
+        onFailure();
+      }
       if (!isHelmsTurn || diagnoses.length === 0) continue;
       this.lastDiagnoses.set(one.release, diagnoses);
       progress(one, diagnoses.map(summaryOf).join("; "));
@@ -231,14 +239,6 @@ export class Installations {
       question(api).catch(() => fallback),
     );
   }
-}
-
-/** Does for a chart that Helm is waiting for what its ReleaseCheck does for the others. */
-async function assistHelm(api: KubernetesApi, named: Installation): Promise<void> {
-  const newest = await newestRevision(getFrom(api), named);
-  if (newest === undefined || !isUnfinished(newest.info.status)) return;
-  await startUndeclared(api, newest);
-  await advanceRollout(api, awaitedObjects(newest));
 }
 
 function valueOf<T>(output: pulumi.OutputInstance<T>): Promise<T> {

@@ -36,6 +36,7 @@ const job = (name: string, script: string, hook?: string, spec: object = {}) => 
 const sleep = "sleep infinity";
 const crash = (text: string) => `echo ${text}; exit 4`;
 const once = { backoffLimit: 1 };
+const endless = { backoffLimit: 100 };
 
 /** A test would end at its own timeout if a run waited for that of the release. */
 function declare(release: string, objects: readonly object[], fields: object = {}): void {
@@ -132,7 +133,7 @@ test("a failed pre-upgrade hook is named with its log, and `status` is not green
   const app = workload("Deployment", "app", sleep);
   declare("hooked", [app]);
   await site.up();
-  declare("hooked", [app, job("migrate", crash("no such column"), "pre-upgrade", once)]);
+  declare("hooked", [app, job("migrate", crash("no such column"), "pre-upgrade", endless)]);
   expect(await failure()).toMatch(
     /a hook of hooked has failed: migrate exited with 4\s+Last log lines of migrate:\s+no such column/,
   );

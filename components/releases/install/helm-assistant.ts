@@ -1,0 +1,43 @@
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import { getFrom, isUnfinished, type StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { Named } from "../../lifecycle/steps";
+import { findingsAmong } from "../diagnosis/diagnose";
+import { Outlook } from "../kinds/release-check/outlook";
+import { advanceRollout, awaitedObjects, readRollout } from "../kinds/release-check/rollout";
+import { newestRevision } from "../kinds/release-objects/record";
+import { startUndeclared } from "./undeclared-replicas";
+
+/** Does for a chart that Helm is working on what a ReleaseCheck does afterwards. */
+export class HelmAssistant {
+  private readonly outlook = new Outlook();
+
+  constructor(private readonly named: Named) {}
+
+  /** @param isOtherStarting whether another release of this run is starting */
+  async assist(api: KubernetesApi, isOtherStarting: boolean): Promise<void> {
+    const newest = await newestRevision(getFrom(api), this.named);
+    if (newest === undefined || !isUnfinished(newest.info.status)) return;
+    await startUndeclared(api, newest);
+    await advanceRollout(api, awaitedObjects(newest));
+    await this.endFailedHook(api, newest, isOtherStarting);
+  }
+
+  /** A Job's retries outlast Helm's timeout. One that is past its deadline fails at once, and Helm with it. */
+  private async endFailedHook(api: KubernetesApi, newest: StoredRelease, isOtherStarting: boolean) {
+    const manifest =
+      newest.hooks?.find((hook) => hook.last_run?.phase === "Running")?.manifest ?? "";
+    const job = awaitedObjects({ ...newest, manifest }).find(({ kind }) => kind === "Job");
+    if (job === undefined) return;
+    const { name, namespace = "" } = job.metadata;
+    const rollout = await readRollout(getFrom(api), [job]);
+    const findings = await findingsAmong(getFrom(api), namespace, rollout.pods);
+    if (this.outlook.judge(rollout, findings, isOtherStarting, Date.now()).outcome !== "failed")
+      return;
+    await api.request({
+      method: "PATCH",
+      path: `/apis/batch/v1/namespaces/${namespace}/jobs/${name}`,
+      type: "application/merge-patch+json",
+      body: { spec: { activeDeadlineSeconds: 1 } },
+    });
+  }
+}
