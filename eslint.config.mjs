@@ -6,7 +6,7 @@ const site = ["inventory", "artifacts", "devices", "provider", "components"];
 
 /** What each folder may import besides itself. For a file, the first entry that contains it counts; without one, nothing is allowed. */
 const allowed = {
-  inventory: schemas,
+  inventory: [...schemas, "types"],
   artifacts: ["inventory", ...schemas],
   devices: ["inventory"],
   // It reads the inventory as strictly as the program does, and the key of MaaS as commands do.

@@ -3,11 +3,10 @@ import { resolve } from "node:path";
 import type { Kubernetes } from "../components/kubernetes/schema";
 import { hasStartPage } from "../components/web/schema";
 import { type ImageReference, parseImage } from "../inventory/image-reference";
-import { inventoryData } from "../inventory/parse";
+import { declaredInventory } from "../inventory/include/files";
 import { inventoryOf, stacksOf } from "../inventory/project";
 import { architectures } from "../inventory/schema/host";
 import type { Architecture, Site } from "../inventory/site";
-import { readText } from "../inventory/text-file";
 import { type ArtifactRow, catalogue } from "./catalogue";
 import { chartsIn, type WantedChart } from "./charts";
 import type { WantedImage } from "./images";
@@ -129,15 +128,11 @@ function architecturesOf(hosts: readonly StatedHost[]): Architecture[] {
   return architectures.filter((one) => hosts.some(({ architecture }) => architecture === one));
 }
 
-/** Each stack's inventory, as parsed from YAML. */
+/** Each stack's inventory with its includes, as plain data. */
 export function inventoriesOf(project: string): { stack: string; inventory: unknown }[] {
-  return stacksOf(project).flatMap((stack) => {
-    const path = inventoryOf(project, stack);
-    const file = resolve(project, path);
-    return existsSync(file)
-      ? [{ stack, inventory: inventoryData(readText(file, path), path) }]
-      : [];
-  });
+  return stacksOf(project)
+    .filter((stack) => existsSync(resolve(project, inventoryOf(project, stack))))
+    .map((stack) => ({ stack, inventory: declaredInventory(project, stack) }));
 }
 
 /** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */

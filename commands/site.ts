@@ -5,7 +5,7 @@ import { withRenderedCharts } from "../components/releases";
 import { duration } from "../components/units";
 import { loadSite, type SiteFiles, textsOf } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
-import { examine, readHosts, readSite } from "../inventory/read";
+import { examine, readHosts, readSite, type Texts } from "../inventory/read";
 import type { Host, Site } from "../inventory/site";
 import { siteWithoutHostKeys } from "../inventory/without-host-keys";
 import { accessOf } from "../provider/access";
@@ -27,8 +27,22 @@ export interface SiteContext extends Dialogue {
 export function filesOf(stack: string, { project, env }: CommandContext): SiteFiles {
   readInventory(project, stack);
   const overlay = env["CROFT_OVERLAY"];
-  return { inventory: inventoryOf(project, stack), ...(overlay ? { overlay } : {}), project };
+  return {
+    stack,
+    inventory: inventoryOf(project, stack),
+    ...(overlay ? { overlay } : {}),
+    project,
+  };
 }
+
+/** The texts of a stack without its overlay, which says where other machines than its own are. */
+export const ownTextsOf = (stack: string, { project }: Pick<CommandContext, "project">): Texts => {
+  readInventory(project, stack);
+  return {
+    ...textsOf({ stack, inventory: inventoryOf(project, stack), project }),
+    chartAt: () => "chart",
+  };
+};
 
 /** With what is known about its charts. One that cannot be rendered is reported by the preview. */
 export const siteOfStack = (stack: string, context: CommandContext): Site =>

@@ -8,6 +8,7 @@ import { NameServers } from "./dns/name-servers";
 import { EffectWarnings } from "./effect-warnings";
 import { planExposure } from "./exposure";
 import { ManagedHost } from "./host/managed-host";
+import { ManagedPaths } from "./host/managed-paths";
 import { apiProvider } from "./kubernetes/api-provider";
 import { KubernetesCluster } from "./kubernetes/kubernetes-cluster";
 import { LoadBalancer } from "./loadbalancer/load-balancer";
@@ -42,6 +43,7 @@ import { recordsSizes } from "./volumes/sizes/plan";
 import { VolumeSizes } from "./volumes/sizes/volume-sizes";
 import { Volumes } from "./volumes/volumes";
 import { DnsChallenge } from "./web/dns-challenge";
+import { IngressPrivacy } from "./web/foreign/privacy";
 import { Web } from "./web/web";
 
 /** What a site installs: the downloads of its hosts, and its charts. */
@@ -56,13 +58,15 @@ export interface DatacentreArgs {
   readonly site: Site;
   readonly artifacts: SiteArtifacts;
   readonly secrets: Secrets;
+  /** The names of those that come from the program. The state has them for the commands. @default none */
+  readonly programSecrets?: readonly string[];
 }
 
 /**
  * A whole site, from the bottom up. docs/architecture.md describes the layers.
  *
  * Creates: a ManagedHost per host; the Mesh; the DynamicDnsClient; a LoadBalancer per balancer; the VirtualIp; the DnsChallenge; the NameServers; the
- * KubernetesCluster; the CephStorage; the NfsShare; the cluster's provider; the Volumes; the Addresses; the
+ * KubernetesCluster; the CephStorage; the NfsShare; the IngressPrivacy; the cluster's provider; the Volumes; the Addresses; the
  * NetworkPolicies; the Builds; the Releases; the Ports; the Web; the MetricsServer; the Monitoring; the
  * LogCollection; the Backups; the Scripts; the UpsShutdown; with a cluster, the AppliedSite.
  */
@@ -74,12 +78,20 @@ export class Datacentre extends pulumi.ComponentResource {
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   /** What has succeeded once the pods of a release are ready, by its name. */
   readonly releases: ReadonlyMap<string, pulumi.Resource>;
+  readonly managed: ManagedPaths;
   private readonly site: Site;
+  /** What must exist before any object is written to the cluster. */
+  private readonly admission: readonly pulumi.Resource[];
   private readonly cluster: KubernetesCluster | undefined;
   private provider: Provider | undefined;
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
-    const { site, artifacts, secrets } = args;
+    const { artifacts, secrets } = args;
+    // Moving a release into an included file changes the inventory's order, and must not change a resource.
+    const byName = args.site.releases.toSorted((first, second) =>
+      first.name < second.name ? -1 : 1,
+    );
+    const site = { ...args.site, releases: byName };
     // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
       ...lockFaults(site, artifacts),
@@ -91,12 +103,16 @@ export class Datacentre extends pulumi.ComponentResource {
     ]);
     const record = new AppliedRecord(site);
     const effects = new EffectWarnings(site);
+    const managed = new ManagedPaths();
     super(
       Datacentre.type,
       name,
       {},
-      pulumi.mergeOptions(opts, { transformations: [record.collect, effects.watch] }),
+      pulumi.mergeOptions(opts, {
+        transformations: [record.collect, effects.watch, managed.collect],
+      }),
     );
+    this.managed = managed;
     const within = { parent: this };
 
     const hosts: Record<string, ManagedHost> = {};
@@ -139,6 +155,9 @@ export class Datacentre extends pulumi.ComponentResource {
 
     this.site = site;
     this.cluster = kubernetes;
+    const privacy =
+      kubernetes && site.web && new IngressPrivacy("web.privacy", { site, kubernetes }, within);
+    this.admission = privacy?.ready ?? [];
     const hasObjects = (site.volumes ?? site.releases[0] ?? site.web) !== undefined;
     const provider = hasObjects && this.kubernetesProvider();
 
@@ -260,11 +279,17 @@ export class Datacentre extends pulumi.ComponentResource {
       ...(monitoring === undefined ? {} : { prometheus: monitoring.url }),
       ...(monitoring?.grafana === undefined ? {} : { grafana: monitoring.grafana }),
     };
-    this.registerOutputs({ ...this.outputs, exposure: effects.finish(this, exposure) });
+    const { programSecrets = [] } = args;
+    this.registerOutputs({
+      ...this.outputs,
+      exposure: effects.finish(this, exposure),
+      ...(programSecrets.length > 0 && { programSecrets }),
+    });
   }
 
   /** Created at the first call, so that a site without objects has none. Undefined if the site has no cluster. */
   kubernetesProvider(): Provider | undefined {
-    return (this.provider ??= this.cluster && apiProvider(this.site.name, this.cluster, this));
+    return (this.provider ??=
+      this.cluster && apiProvider(this.site.name, this.cluster, this, this.admission));
   }
 }

@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { renderDeclarations } from "./declarations";
 import { inventoryJsonSchema, renderJsonSchema } from "./json-schema";
 import { renderReference } from "./reference";
 
@@ -7,3 +8,4 @@ import { renderReference } from "./reference";
 const schema = inventoryJsonSchema();
 writeFileSync(join("stacks", "schema.json"), renderJsonSchema(schema));
 writeFileSync(join("docs", "inventory.md"), renderReference(schema));
+void renderDeclarations().then((text) => writeFileSync(join("types", "inventory.d.ts"), text));

@@ -1,5 +1,6 @@
 import { existsSync, type Stats, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join, parse, resolve } from "node:path";
+import { includeReader } from "./include/files";
 import { InventoryError } from "./inventory-error";
 import { manifestFiles } from "./manifest-files";
 import { projectFolder } from "./project";
@@ -12,6 +13,8 @@ import type { ChartPlace, LayerValidation } from "./validate/contract";
 export interface SiteFiles {
   /** Path of the inventory, relative to the project. */
   readonly inventory: string;
+  /** For an included function. @default the name of the inventory's file */
+  readonly stack?: string;
   /** Path of the overlay, relative to the project. @default absent: the inventory alone */
   readonly overlay?: string;
   /** Folder that relative paths start from. @default the nearest one upwards with a Pulumi.yaml */
@@ -38,6 +41,7 @@ export function textsOf(files: SiteFiles): Texts {
   return {
     inventory: sourceText(project, files.inventory, "croft:inventory"),
     ...(files.overlay ? { overlay: sourceText(project, files.overlay, "CROFT_OVERLAY") } : {}),
+    readIncluded: includeReader(project, files.stack ?? parse(files.inventory).name),
     chartAt: (path) => chartAt(resolve(project, path)),
     textAt: textAt(project),
   };

@@ -16,13 +16,6 @@ export function overlaid(inventory: Source, overlay: Source): Source {
   return { value, positions };
 }
 
-/** Whether the value at `path` was written in the overlay rather than in the inventory. */
-export function isFromOverlay(source: Source, path: Path): boolean {
-  const root = source.positions.get(positionKey([]));
-  const position = source.positions.get(positionKey(path));
-  return position !== undefined && position.file !== root?.file;
-}
-
 function merge(
   base: unknown,
   over: unknown,

@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
+import { dirname, join, resolve, sep } from "node:path";
 import { parse } from "yaml";
 import { previewedInventory } from "./replacement";
 import { didYouMean } from "./suggest";
@@ -12,7 +12,12 @@ export function projectFolder(from: string): string {
   return parent === from ? process.cwd() : projectFolder(parent);
 }
 
+/** @param path absolute, and without links */
+export const isInProject = (project: string, path: string): boolean =>
+  path.startsWith(realpathSync(project) + sep);
+
 interface ProjectSettings {
+  readonly name?: string;
   readonly runtime?: { readonly options?: { readonly typescript?: boolean } };
   readonly backend?: { readonly url?: string };
 }
@@ -59,7 +64,42 @@ export function inventoryOf(project: string, stack: string, file = `Pulumi.${sta
   }
 }
 
-/** Text of a stack's inventory. @param path another one, relative to the project @throws Error if there is none */
+/** An encrypted value is a mapping with the key `secure`, at any depth of a structured value. */
+export function isEncrypted(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  return "secure" in value || Object.values(value).some(isEncrypted);
+}
+
+/** The settings in Pulumi.<stack>.yaml as they are written, by their full keys: "croft:inventory". */
+export function writtenConfigOf(project: string, stack: string): [key: string, value: unknown][] {
+  const file = join(project, `Pulumi.${stack}.yaml`);
+  const { config } = ((existsSync(file) && parse(readText(file))) || {}) as {
+    config?: object | null;
+  };
+  const { name } = settingsOf(project);
+  return Object.entries(config ?? {}).map(([key, value]) => [
+    key.includes(":") ? key : `${name}:${key}`,
+    value,
+  ]);
+}
+
+/** As Pulumi gives a value to the program. */
+export const configText = (value: unknown) =>
+  typeof value === "string" ? value : JSON.stringify(value);
+
+/** Those that are not secret, by the keys that `pulumi config set` takes. */
+export function plainConfigOf(project: string, stack: string): Record<string, string> {
+  const prefix = `${settingsOf(project).name}:`;
+  const entries = writtenConfigOf(project, stack)
+    .filter(([, value]) => !isEncrypted(value))
+    .map(
+      ([key, value]) =>
+        [key.startsWith(prefix) ? key.slice(prefix.length) : key, configText(value)] as const,
+    );
+  return Object.fromEntries(entries);
+}
+
+/** Text of a stack's own inventory file. @param path another one, relative to the project @throws Error if there is none */
 export function readInventory(
   root: string,
   stack: string,

@@ -1,18 +1,19 @@
 import { withDefaultHost } from "../components/releases/schema/default-host";
-import { withValuesFiles } from "../components/releases/schema/values-files";
+import { withReleaseValues } from "../components/releases/schema/values-files";
 import { hostsOf, siteOf } from "./build";
 import { type Draft, draftOf } from "./draft";
 import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
+import { type ReadIncluded, withIncludes } from "./include/resolve";
 import { InventoryError } from "./inventory-error";
 import { isMapping } from "./is-mapping";
 import { withListsCorrected } from "./lists";
-import { isFromOverlay, overlaid } from "./overlay";
+import { overlaid } from "./overlay";
 import { parseYaml } from "./parse";
 import { schemaFindings } from "./schema-findings";
 import { inventory as schema } from "./schema/inventory";
 import type { Host, Site } from "./site";
-import { locate, type Source, type SourceText } from "./source";
+import { locate, positionKey, type Source, type SourceText } from "./source";
 import { overlaidAsTwin } from "./twin/overlay";
 import { crossFindings } from "./validate/all";
 import type { ChartPlace, LayerValidation } from "./validate/contract";
@@ -22,6 +23,8 @@ export interface Texts {
   readonly inventory: SourceText;
   /** Merged over the inventory before validation. */
   readonly overlay?: SourceText;
+  /** @default no file exists */
+  readonly readIncluded?: ReadIncluded;
   /** What is found at a path relative to the project. @default every path is a chart */
   readonly chartAt?: (path: string) => ChartPlace;
   /** The text of a values file; undefined if it cannot be read. It may throw a TextFileError. @default every file is empty */
@@ -66,12 +69,12 @@ export interface Examination {
 
 /** @throws InventoryError when a text cannot be read at all */
 export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
-  const { source: written, faults: unreadable, twin } = sourceOf(texts);
-  const { source, faults: ofValues } = withValuesFiles(
+  const { source: written, faults: unreadable, included, twin } = sourceOf(texts);
+  const { source, faults: ofValues } = withReleaseValues(
     { ...written, value: withDefaultHost(written.value) },
     texts.textAt ?? (() => ""),
   );
-  const files = [texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
+  const files = [...included, texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
   // A partly parsed file is missing values that were written, and faults about those would mislead.
   if (unreadable.length > 0) throw new InventoryError(inReadingOrder(unreadable, files));
 
@@ -81,7 +84,9 @@ export function examine(layers: readonly LayerValidation[], texts: Texts): Exami
   const cross = crossFindings(draft, {
     layers,
     isTwin: twin !== undefined,
-    isOverlaid: (path) => isFromOverlay(source, path),
+    isOverlaid: (path) =>
+      texts.overlay !== undefined &&
+      source.positions.get(positionKey(path))?.file === texts.overlay.file,
     chartAt: texts.chartAt ?? (() => "chart"),
     written: [...source.positions].flatMap(([key, { written: text }]) =>
       text === undefined ? [] : [{ path: JSON.parse(key) as Path, text }],
@@ -111,12 +116,17 @@ export function examine(layers: readonly LayerValidation[], texts: Texts): Exami
 interface Merged {
   readonly source: Source;
   readonly faults: readonly Fault[];
+  readonly included: readonly string[];
   /** What the twin changes or lacks. @default absent: the overlay is not a twin's */
   readonly twin?: readonly Finding[];
 }
 
-function sourceOf({ inventory, overlay }: Texts): Merged {
-  const base = parseYaml(inventory, "`site`, `classes`, `hosts` and `mesh`");
+export const noIncludes: ReadIncluded = () => ({ obstacle: "does not exist" });
+
+function sourceOf({ inventory, overlay, readIncluded = noIncludes }: Texts): Merged {
+  const own = parseYaml(inventory, "`site`, `classes`, `hosts` and `mesh`");
+  const base = withIncludes(own, readIncluded);
+  const { included } = base;
   if (overlay === undefined) return base;
   const over = parseYaml(overlay, "one key");
   const faults = [...base.faults, ...over.faults];
@@ -125,8 +135,8 @@ function sourceOf({ inventory, overlay }: Texts): Merged {
       "must be a mapping; write what differs just as in the inventory, for example under `hosts:`";
     faults.push({ file: overlay.file, line: 1, column: 1, path: "", reason });
   }
-  if (faults.length > 0) return { source: base.source, faults };
+  if (faults.length > 0) return { source: base.source, faults, included };
   const twin = overlaidAsTwin(base.source, over.source);
-  if (twin !== undefined) return { source: twin.source, faults, twin: twin.findings };
-  return { source: overlaid(base.source, over.source), faults };
+  if (twin !== undefined) return { source: twin.source, faults, included, twin: twin.findings };
+  return { source: overlaid(base.source, over.source), faults, included };
 }

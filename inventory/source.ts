@@ -18,6 +18,8 @@ export interface Position {
    * @default absent: it is what it looks like
    */
   readonly written?: string;
+  /** Whether its value is a spelled-out null. A key without a value is null too, but mostly a mistake. @default false */
+  readonly isRemoval?: true;
 }
 
 /** Plain data together with where each part of it was written. */

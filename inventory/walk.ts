@@ -112,9 +112,14 @@ export class Walk {
   }
 
   private place(path: Path, offset: number, value: Node | null): void {
-    const written = deceptive(isAlias(value) ? (this.targets.get(value) ?? null) : value);
-    const position = { ...this.at(offset), ...(written === undefined ? {} : { written }) };
-    this.positions.set(positionKey(path), position);
+    const target = isAlias(value) ? (this.targets.get(value) ?? null) : value;
+    const written = deceptive(target);
+    const isRemoval = isScalar(target) && target.value === null && Boolean(target.source);
+    this.positions.set(positionKey(path), {
+      ...this.at(offset),
+      ...(written !== undefined && { written }),
+      ...(isRemoval && { isRemoval }),
+    });
   }
 
   private fault(node: Node, path: Path, reason: string): void {

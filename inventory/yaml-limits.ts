@@ -10,7 +10,7 @@ export interface LimitFault {
 }
 
 /** Maximum nesting of mappings and lists: far more than any chart needs, far less than would overflow the stack. */
-const deepest = 64;
+export const deepest = 64;
 
 export const tooDeep = `is nested more than ${deepest} levels deep; flatten it`;
 

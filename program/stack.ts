@@ -6,6 +6,7 @@ import { forwardingAdvice } from "../components/exposure";
 import { layers } from "../components/layers";
 import { loginWarnings } from "../components/ports/logins";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
+import { programSecretFaults } from "../components/releases/secrets/values";
 import type { Secrets } from "../components/secrets";
 import { renderFault } from "../inventory/fault";
 import { type SiteFiles, textsOf } from "../inventory/load";
@@ -20,13 +21,16 @@ import { stateKeyFaults } from "./state-backup";
 /**
  * Reads all that the `Datacentre` of the current stack depends on: the configuration, the inventory, the lock file, the charts
  * and the build contexts. It also prints the warnings about the site as a whole.
+ * @param ofProgram the values of `given` secrets that the program has, which win over the stack's configuration
  * @throws RunError with all faults at once
  */
-export function loadStack(): DatacentreArgs {
+export function loadStack(
+  ofProgram: Readonly<Record<string, pulumi.Input<string>>> = {},
+): DatacentreArgs {
   const project = projectFolder(process.cwd());
   const examination = examine(layers, textsOf(inventoryFiles()));
   for (const warning of examination.warnings) void pulumi.log.warn(renderFault(warning));
-  const secrets = stackSecrets();
+  const secrets = stackSecrets(ofProgram);
   const site = withRenderedCharts(preparedSite(examination, secrets), project);
 
   const today = new Date().toISOString().slice(0, 10);
@@ -35,26 +39,38 @@ export function loadStack(): DatacentreArgs {
   for (const text of forwardingAdvice(site)) void pulumi.log.info(text);
 
   const loaded = withProjectFiles(site, loadArtifacts(site), project);
-  const faults = [...loaded.artifacts.faults, ...stateKeyFaults(site)];
+  const programSecrets = Object.keys(ofProgram).sort();
+  const faults = [
+    ...loaded.artifacts.faults,
+    ...stateKeyFaults(site),
+    ...programSecretFaults(site, ofProgram),
+  ];
   // The program ends only when Node.js has nothing left to do, so the run waits for this. A unit test must not ask MaaS.
   if (site.maas !== undefined && pulumi.runtime.getStackResource() !== undefined)
     void warnOfMaas(site, secrets);
-  return { site: loaded.site, artifacts: { ...loaded.artifacts, faults }, secrets };
+  declaredSite = loaded.site;
+  return { site: loaded.site, artifacts: { ...loaded.artifacts, faults }, secrets, programSecrets };
 }
+
+let declaredSite: Site | undefined;
+
+/** For `croft/testing`. Undefined if the program has declared none. */
+export const siteOfProgram = (): Site | undefined => declaredSite;
 
 function inventoryFiles(): SiteFiles {
   const stack = pulumi.getStack();
   const configured = new pulumi.Config("croft").get("inventory") || `stacks/${stack}.yaml`;
   const overlay = process.env["CROFT_OVERLAY"];
-  return { inventory: previewedInventory(stack) ?? configured, ...(overlay && { overlay }) };
+  return { stack, inventory: previewedInventory(stack) ?? configured, ...(overlay && { overlay }) };
 }
 
-function stackSecrets(): Secrets {
+function stackSecrets(ofProgram: Readonly<Record<string, pulumi.Input<string>>>): Secrets {
   const secrets = new Map<string, pulumi.Output<string>>();
   for (const [key, value] of Object.entries(pulumi.runtime.allConfig())) {
     if (key.startsWith("croft:")) secrets.set(key.slice("croft:".length), pulumi.secret(value));
     if (key.startsWith("lego:") && value !== "") secrets.set(key, pulumi.secret(value));
   }
+  for (const [name, value] of Object.entries(ofProgram)) secrets.set(name, pulumi.secret(value));
   return secrets;
 }
 

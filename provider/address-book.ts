@@ -88,7 +88,7 @@ export class AddressBook {
       const { layers } = await import("../components/layers.js");
       const overlay = this.overlay === undefined ? {} : { overlay: this.overlay };
       const inventory = inventoryOf(this.folder, stack);
-      const site = loadSite(layers, { inventory, project: this.folder, ...overlay });
+      const site = loadSite(layers, { stack, inventory, project: this.folder, ...overlay });
       const atHome = site.hosts.filter(({ facing }) => facing === "home").map(({ name }) => name);
       return { book: new Map(site.hosts.map((host) => [host.name, accessOf(host)])), atHome, site };
     } catch {

@@ -133,6 +133,8 @@ export interface Kind<I extends object> extends Describer<I> {
   readonly entries?: keyof I;
   /** True if it stands for its host, which is claimed for the stack when it is created, and released when it is deleted. */
   readonly ownsHost?: true;
+  /** True if users name such resources. Its object then stays if the run has declared it under another name. */
+  readonly survivesRenaming?: true;
   /** True if its read only looks for faults, and so succeeds on a fresh machine, where there is nothing to adopt. */
   readonly onlyChecks?: true;
   /** Pure. What is wrong with the inputs themselves. Defaults are not filled in here: the resource class does that. */

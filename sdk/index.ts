@@ -4,11 +4,20 @@ import { applySafeguards } from "../program/safeguards";
 import { usePlainStacks } from "../program/sdk-patches";
 import { loadStack } from "../program/stack";
 import { backUpAfterRun } from "../program/state-backup";
+import { offerHosts } from "./host-claims";
 import { byName, connectionOf } from "./lookup";
-import type { Datacentre } from "./types";
+import type { Datacentre, DatacentreArgs } from "./types";
 
 export type { DatacentreOutputs } from "../components/outputs";
-export type { Connection, Datacentre, Host, Release, Site } from "./types";
+export {
+  HostFile,
+  type HostFileArgs,
+  HostPackages,
+  type HostPackagesArgs,
+  HostUnit,
+  type HostUnitArgs,
+} from "./hosts";
+export type { Connection, Datacentre, DatacentreArgs, Host, Release, Site } from "./types";
 
 /**
  * Reads the stack's inventory, lock file and secrets, and declares all resources of the site. Call it once in a program.
@@ -22,8 +31,9 @@ export type { Connection, Datacentre, Host, Release, Site } from "./types";
  *
  * @throws with all faults at once if the inventory is invalid or a secret is missing, before any resource is declared
  */
-export function datacentre(): Datacentre {
-  const { site, component } = declareSite();
+export function datacentre(args: DatacentreArgs = {}): Datacentre {
+  const { site, component } = declareSite(args);
+  offerHosts(component);
   const hosts = byName("host", Object.entries(component.hosts));
   return {
     site,
@@ -47,11 +57,11 @@ export function datacentre(): Datacentre {
 }
 
 /** As index.ts does, but the stack traces of the caller's own code keep their source maps. */
-function declareSite() {
+function declareSite({ secrets }: DatacentreArgs) {
   const restoreStacks = usePlainStacks();
   try {
     applySafeguards();
-    const args = loadStack();
+    const args = loadStack(secrets);
     const component = new DatacentreComponent(args.site.name, args);
     backUpAfterRun(args.site);
     return { site: args.site, component };

@@ -1,8 +1,5 @@
 /** The benchmark's applications without Pulumi and Helm. Each has a namespace "bench" and a number. */
-import {
-  releasedObjects,
-  type Released,
-} from "../../components/releases/kinds/release-objects/manifest";
+import { releasedObjects, type Released } from "../../components/releases/live/manifest";
 import { eventually, type LabSite } from "../../test/lab/support/site";
 
 const timeoutSeconds = 1800;

@@ -6,8 +6,8 @@ import { create } from "tar";
 import { ContextError, readContext } from "../../components/builds";
 import type { Build } from "../../components/releases";
 import { size } from "../../components/units";
-import { inventoryData } from "../../inventory/parse";
-import { dependenciesOf, readInventory } from "../../inventory/project";
+import { declaredInventory, includedBy } from "../../inventory/include/files";
+import { dependenciesOf } from "../../inventory/project";
 import { replacementFile, unfinishedReplacement } from "../../inventory/replacement";
 import type { Site } from "../../inventory/site";
 import { valueAt } from "../../inventory/source";
@@ -49,7 +49,7 @@ export function findProjectFiles(project: string, stack: string, site: Site): Pr
       entries: [path, real].every(isInside) ? [...new Set([path, ...entriesAt(real)])] : [],
     };
   };
-  const inventory = inventoryData(readInventory(project, stack)) as unknown;
+  const inventory = declaredInventory(project, stack);
   const packages = Object.entries(dependenciesOf(project))
     .filter(([, source]) => source.startsWith("file:"))
     .map(([name, source]): Item => {
@@ -65,7 +65,7 @@ export function findProjectFiles(project: string, stack: string, site: Site): Pr
       .filter(isInside)
       .map(whole),
     ...packages,
-    ...ownCode(project).map(whole),
+    ...ownFiles(project, stack).map(whole),
     ...site.releases.flatMap(({ name, chart, manifests, programs = [] }) => {
       const valuesFiles = (valueAt(inventory, ["releases", name, "valuesFiles"]) ?? []) as string[];
       return [
@@ -149,10 +149,16 @@ function contextOf(build: Build, project: string): Item {
   }
 }
 
-/** The Pulumi program, and the modules and files of the project that a string in it names. A clone of Croft has no code of the user's. */
-function ownCode(project: string): string[] {
-  if (!("croft" in dependenciesOf(project))) return [];
-  const found = new Set(["index.js", "index.ts"].map((name) => join(project, name)).filter(isFile));
+/**
+ * The Pulumi program with its test, the inventory's includes, and the modules and files of the project that a string in such code names.
+ * In a clone of Croft, the program is not the user's.
+ */
+function ownFiles(project: string, stack: string): string[] {
+  const program =
+    "croft" in dependenciesOf(project) ? ["index.js", "index.ts", "index.test.ts"] : [];
+  const found = new Set(
+    [...program, ...includedBy(project, stack)].map((name) => join(project, name)).filter(isFile),
+  );
   // The loop also visits what it adds.
   for (const file of found) {
     if (!code.test(file) || !isFile(file)) continue;

@@ -1,14 +1,13 @@
 /** Brings machines into an existing inventory. */
-import { resolve } from "node:path";
 import { layers } from "../../components/layers";
-import { rewrite, withValues } from "../../inventory/edit";
+import type { Edit } from "../../inventory/edit";
+import { declaredInventory } from "../../inventory/include/files";
 import { textsOf } from "../../inventory/load";
-import { inventoryData } from "../../inventory/parse";
-import { inventoryOf, readInventory } from "../../inventory/project";
 import { readSite } from "../../inventory/read";
 import type { Host, Site } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
+import { editInventory, withEdits } from "../edit-inventory";
 import type { Machine } from "../init/arguments";
 import type { NewHost } from "../init/files";
 import { inspect, type Inspected, refuseForeign } from "../init/inspect";
@@ -20,31 +19,18 @@ import { filesOf, withSession } from "../site";
 import type { Entries, InventoryData } from "./entries";
 
 export const dataOf = (stack: string, { project }: CommandContext) =>
-  inventoryData(readInventory(project, stack)) as InventoryData;
+  declaredInventory(project, stack) as InventoryData;
 
-export const withEntries = (text: string, entries: Entries) =>
-  withValues(
-    text,
-    ...Object.entries(entries).map(([name, entry]) => [["hosts", name], entry] as const),
-  );
+export const editsOf = (entries: Entries): Edit[] =>
+  Object.entries(entries).map(([name, entry]) => [["hosts", name], entry]);
 
 /** The site as it will be. @throws InventoryError */
 export function siteWith(entries: Entries, stack: string, context: CommandContext): Site {
-  const texts = textsOf(filesOf(stack, context));
-  return readSite(layers, {
-    ...texts,
-    inventory: { ...texts.inventory, text: withEntries(texts.inventory.text, entries) },
-  });
+  return readSite(layers, withEdits(textsOf(filesOf(stack, context)), editsOf(entries)));
 }
 
-export function writeEntries(
-  entries: Entries,
-  stack: string,
-  { project, say }: CommandContext,
-): void {
-  const file = inventoryOf(project, stack);
-  rewrite(resolve(project, file), (text) => withEntries(text, entries));
-  say(`Written: ${file}`);
+export function writeEntries(entries: Entries, stack: string, context: CommandContext): void {
+  context.say(`Written: ${editInventory(stack, editsOf(entries), context)}`);
 }
 
 /** A machine that Croft can log in to. */

@@ -7,7 +7,7 @@ import {
   planDataPlaces,
   storedMountsOf,
 } from "../../components/releases";
-import { inventoryOf, readInventory } from "../../inventory/project";
+import { inventoryOf } from "../../inventory/project";
 import { proposedInventory, replacingVariable } from "../../inventory/replacement";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
@@ -15,8 +15,10 @@ import { previewOf } from "../engine/pulumi";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { lockedSite } from "../up/lock";
+import { editedInventory } from "../edit-inventory";
+import { ownTextsOf } from "../site";
 import type { Entries } from "./entries";
-import { withEntries } from "./machines";
+import { editsOf } from "./machines";
 import { planMoves } from "./transfers";
 import { lostBuilds, pinsOf, type RegistryOf } from "./versions";
 
@@ -77,7 +79,7 @@ export async function previewNewSite(
   const proposed = proposedInventory(stack);
   const file = join(project, proposed);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-  writeFileSync(file, withEntries(readInventory(project, stack), entries));
+  writeFileSync(file, editedInventory(ownTextsOf(stack, context), editsOf(entries)).text);
   process.env[replacingVariable] = proposed;
   try {
     const own = { ...context, env: { ...context.env, [replacingVariable]: proposed } };

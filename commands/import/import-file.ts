@@ -1,11 +1,12 @@
 import { basename, dirname, relative, resolve } from "node:path";
 import { layers } from "../../components/layers";
 import { fullName } from "../../components/releases";
-import { type Edit, rewrite, withValues } from "../../inventory/edit";
+import type { Edit } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";
 import { examine, readSite, type Texts } from "../../inventory/read";
 import { UsageError } from "../command-line";
+import { editInventory, withEdits } from "../edit-inventory";
 import type { CommandContext } from "../run";
 import { filesOf } from "../site";
 import { storeSecrets } from "../store-secrets";
@@ -40,7 +41,7 @@ export async function importFile(args: FileArgs, context: CommandContext): Promi
   );
   await storeSecrets(args.stack, secrets, context);
   const edits: Edit[] = [[["releases", plan.release], renderRelease(plan)], ...admissions];
-  rewrite(resolve(context.project, files.inventory), (text) => withValues(text, ...edits));
+  editInventory(args.stack, edits, context);
   for (const line of report) context.say(printable(line));
   return true;
 }
@@ -71,10 +72,8 @@ export function convert(
     throw new UsageError(
       `${inventory.file} already has ${release} in \`web.pages\`; remove it there, or add --release with another name`,
     );
-  const faultsWith = (config: object) => {
-    const text = withValues(inventory.text, [["releases", release], config]);
-    return examine(layers, { ...texts, inventory: { ...inventory, text } }).faults;
-  };
+  const withRelease = (config: object) => withEdits(texts, [[["releases", release], config]]);
+  const faultsWith = (config: object) => examine(layers, withRelease(config)).faults;
   const plan = planImport({
     release,
     prefix: project.name || folder.toLowerCase().replace(/[^\w-]/g, ""),
@@ -95,8 +94,7 @@ export function convert(
         "\n  ",
       ),
     );
-  const text = withValues(inventory.text, [["releases", release], renderRelease(plan)]);
-  const after = readSite(layers, { ...texts, inventory: { ...inventory, text } });
+  const after = readSite(layers, withRelease(renderRelease(plan)));
   const isBackedUp = after.backups?.releases?.some(({ name }) => name === release) === true;
   const domain = site.web?.domain;
   const fates = renderFates(plan, after, old);

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
-import { runsTypeScript } from "../../inventory/project";
+import { runsTypeScript, stacksOf } from "../../inventory/project";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import type { Files } from "./files";
@@ -14,6 +14,23 @@ const home = datacentre();
 // The stack's outputs. Croft's commands and docs expect them at the top level.
 export = { ...home.outputs };
 `;
+
+const testOf = (
+  stacks: readonly string[],
+) => `// \`npm test\` runs index.ts under Pulumi's mocks. It needs the lock file, which \`npx croft lock\` writes.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { runProgram } from "croft/testing";
+
+for (const stack of ${JSON.stringify(stacks).replaceAll(",", ", ")})
+  test(\`no web app of \${stack} is public\`, async () => {
+    const { exposure } = await runProgram(stack);
+    const urls = Object.keys(exposure).filter((opening) => opening.startsWith("https://"));
+    assert.deepEqual(urls, []);
+  });
+`;
+
+const testScript = "tsc && node --test bin/index.test.js";
 
 const compilerOptions = {
   strict: true,
@@ -30,6 +47,7 @@ const tools = ["@types/node", "typescript"];
 
 interface Manifest {
   readonly main?: string;
+  readonly scripts?: Readonly<Record<string, string>>;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly devDependencies?: Readonly<Record<string, string>>;
 }
@@ -55,7 +73,7 @@ export function refuseOwnProgram(project: string, croft: string): void {
 }
 
 /**
- * Makes an index.ts the project's program. An index.ts or tsconfig.json that exists is kept.
+ * Makes an index.ts the project's program. A program, test or tsconfig.json that exists is kept.
  * @returns the paths that it has written, relative to the project
  */
 export function switchToTypeScript(project: string, croft: string): string[] {
@@ -69,7 +87,9 @@ export function switchToTypeScript(project: string, croft: string): string[] {
   const ignored = at(".gitignore") ?? "";
   const files: Files = {
     "index.ts": at("index.ts") ?? program,
-    "tsconfig.json": at("tsconfig.json") ?? json({ compilerOptions, include: ["*.ts"] }),
+    "index.test.ts": at("index.test.ts") ?? testOf(stacksOf(project)),
+    "tsconfig.json":
+      at("tsconfig.json") ?? json({ compilerOptions, include: ["*.ts", "stacks/*.ts"] }),
     "package.json": withTools(at("package.json") ?? "{}", textAt(croft, "package.json")!),
     ".gitignore": /^bin\/$/m.test(ignored) ? ignored : `${ignored.replace(/[^\n]$/, "$&\n")}bin/\n`,
     "Pulumi.yaml": runsTypeScript(project) ? settings : withCompiler(settings),
@@ -81,17 +101,19 @@ export function switchToTypeScript(project: string, croft: string): string[] {
   return changed.map(([path]) => path);
 }
 
-/** Adds the versions that Croft itself is built with. */
+/** Adds the script `test`, and the versions that Croft itself is built with. */
 function withTools(text: string, crofts: string): string {
   const manifest = JSON.parse(text) as Manifest;
-  const { dependencies, devDependencies, main } = manifest;
+  const { dependencies, devDependencies, main, scripts } = manifest;
   const versions = (JSON.parse(crofts) as Manifest).devDependencies!;
   const missing = tools.filter((name) => !(dependencies?.[name] ?? devDependencies?.[name]));
-  // `npm init` writes this `main`, and Pulumi would look for that file.
-  if (missing.length === 0 && main !== "index.js") return text;
+  // `npm init` writes this `main`, and Pulumi would look for that file. It also writes a `test` that only fails.
+  const hasTest = !(scripts?.["test"] ?? "no test specified").includes("no test specified");
+  if (missing.length === 0 && main !== "index.js" && hasTest) return text;
   return json({
     ...manifest,
     ...(main === "index.js" && { main: "index.ts" }),
+    ...(!hasTest && { scripts: { ...scripts, test: testScript } }),
     devDependencies: {
       ...devDependencies,
       ...Object.fromEntries(missing.map((name) => [name, versions[name]])),

@@ -1,7 +1,5 @@
-import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { MaasClient } from "../../devices/maas/client";
-import { rewrite, withValues } from "../../inventory/edit";
 import { textsOf } from "../../inventory/load";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
@@ -9,6 +7,7 @@ import { passwordsOf } from "../device-passwords";
 import { converge } from "../engine/converge";
 import type { Command } from "../run";
 import { filesOf, requireOwnSite } from "../site";
+import { editInventory } from "../edit-inventory";
 import { makeHostKey } from "./host-key";
 import { acts, maas, type MaasArgs } from "./maas";
 import { maasSiteOf } from "./site";
@@ -39,7 +38,6 @@ export const maasCommand: Command<MaasArgs> = {
   parse: parseMaas,
   async work(args, context) {
     const { stack } = args;
-    const { project } = context;
     const files = filesOf(stack, context);
     const site = maasSiteOf(textsOf(files));
     if (args.act === "reset") await requireOwnSite(stack, context);
@@ -49,9 +47,7 @@ export const maasCommand: Command<MaasArgs> = {
       client: new MaasClient(site.maas.url, await passwordsOf(stack, context)("maas")),
       makeHostKey,
       write: (host, field, value) =>
-        rewrite(join(project, files.inventory), (text) =>
-          withValues(text, [["hosts", host, field], value]),
-        ),
+        void editInventory(stack, [[["hosts", host, field], value]], context),
       converge: async () => (await converge({ stack, scope: "site" }, context)).succeeded,
       pause: (seconds) => sleep(seconds * 1000),
     });

@@ -2,11 +2,11 @@ import { maasSection } from "../../components/maas";
 import { layers } from "../../components/layers";
 import type { MaasSite } from "../../devices/maas/remarks";
 import { InventoryError } from "../../inventory/inventory-error";
-import { examine, type Texts } from "../../inventory/read";
+import { examine, noIncludes, type Texts } from "../../inventory/read";
 import type { Source } from "../../inventory/source";
 
 /**
- * The site of an inventory that may still missingSectionReason roles and host keys, since MaaS is about to give them.
+ * The site of an inventory that may still lack roles and host keys, since MaaS is about to give them.
  * @throws InventoryError with what is wrong in its section `maas`; Error if it has none
  */
 export function maasSiteOf(texts: Texts): MaasSite {
@@ -23,8 +23,8 @@ function sectionOf({ value }: Source): Parameters<typeof maasSection.facts>[0] {
 }
 
 /** An overlay that moves hosts removes `maas`, so that a twin cannot release the real machines that it copies. */
-function missingSectionReason({ inventory }: Texts): string {
-  return sectionOf(examine(layers, { inventory }).source) === undefined
+function missingSectionReason({ inventory, readIncluded = noIncludes }: Texts): string {
+  return sectionOf(examine(layers, { inventory, readIncluded }).source) === undefined
     ? `${inventory.file} has no section \`maas\`; add it with the \`url\` of MaaS`
     : "CROFT_OVERLAY names other hosts than those that MaaS installs; unset it, or use another shell than the lab's";
 }

@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { layers } from "../../components/layers";
-import { inventoryOf, readInventory } from "../../inventory/project";
 import { examine } from "../../inventory/read";
 import { command } from "../../inventory/suggest";
 import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
+import { ownTextsOf } from "../site";
 import { planPicture } from "./plan";
 import { renderPicture } from "./render";
 
@@ -33,12 +33,10 @@ export const pictureCommand: Command<PictureArgs> = {
   unattended: true,
   parse: parsePicture,
   async work({ stack, to }, { project, say }) {
-    const file = inventoryOf(project, stack);
-    const text = readInventory(project, stack, file);
     writeFileSync(
       to,
       renderPicture(
-        planPicture(siteWithoutHostKeys(examine(layers, { inventory: { file, text } }))),
+        planPicture(siteWithoutHostKeys(examine(layers, ownTextsOf(stack, { project })))),
       ),
     );
     say(to);

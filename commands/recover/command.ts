@@ -5,11 +5,12 @@ import type { Command, CommandContext } from "../run";
 import { hostsOfStack } from "../site";
 import { logIn, offerToRemoveKeys } from "./logins";
 import {
+  awaitsPackages,
   formerKeys,
   importState,
   installPackages,
   markFinished,
-  previewWithOwnCroft,
+  runOwnCroft,
   unfinishedStack,
   writeProject,
 } from "./project";
@@ -28,7 +29,12 @@ ${sourceForms}
   --region REGION  the region of the bucket, if its server needs one
   --yes            do not ask for confirmation, except before it runs an unverified project or removes the former workstation's key`;
 
-export const recoverCommand: Command<RecoverArgs> = {
+interface RecoverLine extends RecoverArgs {
+  /** As it was typed. */
+  readonly line: readonly string[];
+}
+
+export const recoverCommand: Command<RecoverLine> = {
   usage,
   parse(line) {
     const { values, positionals } = parseLine(line, {
@@ -42,12 +48,13 @@ export const recoverCommand: Command<RecoverArgs> = {
       source: parseSource(positionals[0]!, values.region),
       at: values.at,
       yes: values.yes ?? false,
+      line,
     };
   },
   work: recover,
 };
 
-async function recover(args: RecoverArgs, context: CommandContext): Promise<boolean> {
+async function recover(args: RecoverLine, context: CommandContext): Promise<boolean> {
   const { project, say } = context;
   let stack = unfinishedStack(project);
   if (stack === undefined) {
@@ -60,6 +67,10 @@ async function recover(args: RecoverArgs, context: CommandContext): Promise<bool
     );
   process.chdir(project);
   await importState(stack, context);
+  if (awaitsPackages(project, stack)) {
+    installPackages(context);
+    return runOwnCroft(stack, ["recover", ...args.line], context);
+  }
   const hosts = hostsOfStack(stack, context);
   const present = hosts.filter(({ state }) => state === "present");
   const lost = await logIn(present, args.yes, context);
@@ -82,5 +93,5 @@ async function recover(args: RecoverArgs, context: CommandContext): Promise<bool
     say(
       "If a host comes back, or has a new address, correct the inventory and run this command again.",
     );
-  return lost.size > 0 || previewWithOwnCroft(stack, context);
+  return lost.size > 0 || runOwnCroft(stack, ["preview", "--stack", stack], context);
 }

@@ -11,6 +11,8 @@ import {
 } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { failedStateSeries } from "../../components/backups";
+import { includedBy } from "../../inventory/include/files";
+import { isTypeScript } from "../../inventory/include/resolve";
 import { printable } from "../../inventory/one-line";
 import { dependenciesOf, packageRoot, stacksOf } from "../../inventory/project";
 import { passphraseVariable, pulumiOutput, usePassphrase } from "../pulumi-cli";
@@ -29,6 +31,7 @@ import { unpackProject } from "./unpack";
 const reviewing = (project: string) => join(project, "restored/review");
 const unpacking = (project: string) => join(project, "restored/unpacking");
 const recovering = (project: string) => join(project, "restored/recovering");
+const installedMark = (project: string) => join(recovering(project), "installed");
 
 /** The stack whose files an interrupted run has written. @throws UsageError if the folder has another project */
 export function unfinishedStack(project: string): string | undefined {
@@ -88,7 +91,7 @@ async function isTrusted(draft: string, context: CommandContext): Promise<boolea
     "\nNothing proves that this backup is yours: root on any host can have written it. Its program would run on this workstation,\n" +
     "with your SSH keys and the stack's passphrase, and so with root on every host.\n" +
     `Before you answer, read its files in ${draft}: above all package.json, package-lock.json,\n` +
-    "Pulumi.yaml, the program, and the inventory's addresses and host keys. Compare Croft's package with one that you trust.";
+    "Pulumi.yaml, the program, the files that the inventory includes, and its addresses and host keys. Compare Croft's package with one that you trust.";
   if (await decides(context, situation, "Run this unverified project?")) return true;
   context.say("Nothing was run, and the files stay there. --at takes an earlier backup.");
   return false;
@@ -133,7 +136,7 @@ export function formerKeys(project: string): string[] | undefined {
   return existsSync(file) ? rows(readFileSync(file, "utf8")) : undefined;
 }
 
-/** This may replace the code that is running, so it comes last. @throws UsageError */
+/** This may replace the code that is running, so only the project's own Croft may do more than print afterwards. @throws UsageError */
 export function installPackages({ project, env, say }: CommandContext): void {
   say("Installing the project's packages.");
   const croft = rows(readFileSync(join(recovering(project), "croft-source"), "utf8"));
@@ -152,19 +155,24 @@ export function installPackages({ project, env, say }: CommandContext): void {
     );
   // A later run must not undo an upgrade of Croft.
   writeFileSync(join(recovering(project), "croft-source"), "");
+  writeFileSync(installedMark(project), "");
 }
 
-/** Only the Croft that the project names can read all of its inventory. @returns whether the preview has succeeded */
-export async function previewWithOwnCroft(
+/** Whether the inventory runs code, which may import packages that are not installed yet. */
+export const awaitsPackages = (project: string, stack: string): boolean =>
+  includedBy(project, stack).some(isTypeScript) && !existsSync(installedMark(project));
+
+/** Only the Croft that the project names can read all of its inventory. @returns whether its command has succeeded */
+export async function runOwnCroft(
   stack: string,
+  line: readonly string[],
   context: CommandContext,
 ): Promise<boolean> {
   const { project } = context;
   const env = { ...context.env, ...(await passphraseVariable(stack, context)) };
   const croft = join(project, "node_modules/.bin/croft");
-  const preview = () =>
-    spawnSync(croft, ["preview", "--stack", stack], { cwd: project, env, stdio: "inherit" });
-  return (await onTerminal(context, () => Promise.resolve(preview()))).status === 0;
+  const run = () => spawnSync(croft, line, { cwd: project, env, stdio: "inherit" });
+  return (await onTerminal(context, () => Promise.resolve(run()))).status === 0;
 }
 
 export const markFinished = (project: string) => rmSync(recovering(project), { recursive: true });

@@ -108,6 +108,7 @@ export function projectVersions(stack: string, context: CommandContext & SiteCon
           ...changes.flatMap(({ rows }) => rows),
           ...(release.chart ? planChartPins(site, recorded, sources) : []),
         ],
+        say,
       );
   }
 

@@ -9,6 +9,7 @@ import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
 import { unpreparedSite } from "../site";
+import { exportState, resourcesIn } from "../stack-state";
 import { configKeyOf, readConfig, storeSecrets } from "../store-secrets";
 import { table } from "../table";
 import { ensurePulumi } from "../up/cli";
@@ -55,6 +56,14 @@ const declaredIn = ({ releases, registries = [], web }: Site) =>
     ].map((name) => [name, name] as const),
   ]);
 
+/** The names of those that the program has passed in its last run. */
+async function programSecretsOf(stack: string, context: CommandContext): Promise<string[]> {
+  const site = resourcesIn(await exportState(stack, context)).find(
+    ({ type }) => type === "croft:index:Datacentre",
+  );
+  return (site?.outputs?.["programSecrets"] ?? []) as string[];
+}
+
 async function readValue(name: string, { askSecretly }: CommandContext): Promise<string> {
   if (askSecretly) return askSecretly(`The value of ${name}: `);
   const bytes = await buffer(process.stdin);
@@ -69,15 +78,21 @@ async function work({ stack, action, name }: SecretArgs, given: CommandContext):
   const context = action === "set" ? { ...given, env: await ensureStack(stack, given) } : given;
   // Locking a chart, and getting host keys from MaaS, may need the secret first.
   const declared = declaredIn(unpreparedSite(stack, context));
-  const config = await readConfig(stack, context);
+  const [config, ofProgram] = await Promise.all([
+    readConfig(stack, context),
+    programSecretsOf(stack, context),
+  ]);
   const stored = Object.keys(config).flatMap((key) =>
     config[key]!.secret ? key.replace(/^croft:/, "") : [],
   );
   const names = [...new Set([...declared.keys(), ...stored])].sort();
   const settingOf = (one: string) => declared.get(one) ?? one;
   if (action === "list") {
-    const stateOf = (one: string) =>
-      settingOf(one) === seedSetting ? "generated" : configKeyOf(one) in config ? "set" : "missing";
+    const stateOf = (one: string) => {
+      if (ofProgram.includes(one)) return "from the program";
+      if (settingOf(one) === seedSetting) return "generated";
+      return configKeyOf(one) in config ? "set" : "missing";
+    };
     context.say(
       table([["SECRET", "STATE"], ...names.map((one) => [one, stateOf(one)])]).join("\n"),
     );
@@ -89,6 +104,13 @@ async function work({ stack, action, name }: SecretArgs, given: CommandContext):
   if (!known.includes(name) && !/^lego:[A-Z\d_]+$/.test(name))
     throw new UsageError(
       `neither the inventory nor Croft has a secret ${name}; ${didYouMean(name, known)}`,
+    );
+  if (ofProgram.includes(name))
+    throw new UsageError(
+      `${name} comes from the program, which passes it to \`datacentre({ secrets })\`; ` +
+        (action === "show"
+          ? "export it there, and print it with `pulumi stack output --show-secrets`"
+          : `change it there. To keep it in the stack instead, remove it there, and run \`pulumi config set --secret ${configKeyOf(name)}\``),
     );
   const setting = settingOf(name);
   const up = command("up", `--stack ${stack}`);

@@ -28,6 +28,7 @@ import { alerts, receiverNotes } from "./topics/alerts";
 import { backups } from "./topics/backups";
 import { certificates } from "./topics/certificates";
 import { withEnforcers } from "./topics/enforcers";
+import { withIngresses } from "./topics/ingresses";
 import { jobs } from "./topics/jobs";
 import { operationNotes, operationQuestions } from "./topics/operations";
 import { withPods } from "./topics/pods";
@@ -42,7 +43,7 @@ const topics = {
   mesh,
   services,
   addresses,
-  cluster: withEnforcers(withRevisions(withPods(cluster))),
+  cluster: withIngresses(withEnforcers(withRevisions(withPods(cluster)))),
   storage,
   volumes,
   pages,

@@ -97,6 +97,13 @@ report_revisions() {
   fact revisions "$found"
 }
 
+report_foreign_ingresses() {
+  on_node
+  own_server
+  found=$(timeout "$seconds" kubectl --server "https://$server" get ingresses -A -o json)
+  fact foreign_ingresses "$found"
+}
+
 # Fact `evictions`: a line for each event of a kubelet about one.
 report_evictions() {
   on_node

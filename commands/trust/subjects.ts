@@ -1,7 +1,7 @@
 import { layers } from "../../components/layers";
 import type { DraftHost } from "../../inventory/draft";
 import { InventoryError } from "../../inventory/inventory-error";
-import { examine } from "../../inventory/read";
+import { examine, noIncludes } from "../../inventory/read";
 import { withoutComment } from "../../inventory/schema/ssh-key";
 import type { SourceText } from "../../inventory/source";
 import type { HostAccess } from "../../provider/access";
@@ -23,9 +23,12 @@ export interface Subject {
  * The hosts of an inventory by name. Host keys may be missing or invalid; the inventory must have no other fault.
  * @throws InventoryError with all other faults
  */
-export function subjectsOf(inventory: SourceText): ReadonlyMap<string, Subject> {
+export function subjectsOf(
+  inventory: SourceText,
+  readIncluded = noIncludes,
+): ReadonlyMap<string, Subject> {
   // Charts do not matter here, so they are not checked.
-  const { draft, faults } = examine(layers, { inventory });
+  const { draft, faults } = examine(layers, { inventory, readIncluded });
   const others = faults.filter(({ path }) => !/^hosts\..*\.hostKey$/.test(path));
   if (others.length > 0) throw new InventoryError(others);
   return new Map(draft.hosts.map((host) => [host.name, subjectOf(host)]));

@@ -1,11 +1,10 @@
-import { resolve } from "node:path";
-import { rewrite, withValues } from "../../inventory/edit";
-import { inventoryOf, readInventory } from "../../inventory/project";
 import { command, didYouMean, replaceCommand } from "../../inventory/suggest";
 import { fingerprint, parseHostKey } from "../../provider/ssh/host-key";
 import { Pool } from "../../provider/ssh/pool";
 import { UsageError } from "../command-line";
+import { editInventory } from "../edit-inventory";
 import { type CommandContext, isYes } from "../run";
+import { ownTextsOf } from "../site";
 import { fetchHostKey } from "./handshake";
 import { accessTo, inWaves, type Subject, subjectsOf } from "./subjects";
 
@@ -29,9 +28,8 @@ const onTheMachine = "`ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub` on the 
  * @throws InventoryError, UsageError
  */
 export async function trust(args: TrustArgs, context: CommandContext): Promise<boolean> {
-  const file = inventoryOf(context.project, args.stack);
-  const path = resolve(context.project, file);
-  const subjects = subjectsOf({ file, text: readInventory(context.project, args.stack) });
+  const { inventory, readIncluded } = ownTextsOf(args.stack, context);
+  const subjects = subjectsOf(inventory, readIncluded);
   for (const host of args.hosts) {
     if (!subjects.has(host))
       throw new UsageError(`there is no host ${host}; ${didYouMean(host, [...subjects.keys()])}`);
@@ -56,7 +54,11 @@ export async function trust(args: TrustArgs, context: CommandContext): Promise<b
           complete = false;
         } else if (found.key !== subject.pinned) {
           keys.set(name, found.key);
-          rewrite(path, (text) => withValues(text, [["hosts", name, "hostKey"], found.key]));
+          const file = editInventory(
+            args.stack,
+            [[["hosts", name, "hostKey"], found.key]],
+            context,
+          );
           context.say(`${name}: written into ${file}`);
         }
       }

@@ -138,6 +138,7 @@ async function update(args: UpdateArgs, context: CommandContext): Promise<boolea
     files,
     changes.map(({ version }) => version),
     changes.flatMap(({ rows }) => rows),
+    say,
   );
   if (written.length === 0) {
     say("Nothing was changed.");

@@ -5,16 +5,18 @@ import { layers } from "../../components/layers";
 import { type Edit, rewrite, withValues } from "../../inventory/edit";
 import { type Path, pathText } from "../../inventory/fault";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
+import { withIncludes } from "../../inventory/include/resolve";
 import { isMapping } from "../../inventory/is-mapping";
 import { type SiteFiles, textsOf } from "../../inventory/load";
-import { inventoryData } from "../../inventory/parse";
+import { inventoryData, parseYaml } from "../../inventory/parse";
 import { projectFolder } from "../../inventory/project";
 import type { PublishedChart } from "../../inventory/published-chart";
-import { examine } from "../../inventory/read";
+import { examine, noIncludes } from "../../inventory/read";
 import { type SourceText, valueAt } from "../../inventory/source";
 import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 import { without } from "../../components/kubernetes";
 import { claimName, type Layout } from "../../components/releases";
+import { editedInventory } from "../edit-inventory";
 
 /** Where a container of PostgreSQL is to find its data. */
 export interface NewLayout {
@@ -36,13 +38,14 @@ export type NewVersion =
   | { readonly release: string; readonly chart: PublishedChart };
 
 /**
- * Writes versions into the inventory, or into the overlay for a value that comes from there, and rows into the site's lock
+ * Writes versions into the stack's own file, or into the overlay for a value that comes from there, and rows into the site's lock
  * file. Comments and formatting stay. It asks no registry, and does not touch the charts' files.
  *
  * Nothing is written unless all of it can be. Each file is replaced atomically, and the lock file comes first and keeps the
  * rows of the previous versions. So an interruption leaves a valid site, and the same call completes the change.
  *
  * @param rows replace all rows with the same name and version, for every release and stack that shares the lock file
+ * @param say gets a sentence for each value of an included file that is overridden
  * @returns the files that changed, as the user names them
  * @throws Error if the inventory lacks such a container or chart, or it or the lock file has faults
  */
@@ -50,31 +53,47 @@ export function writeVersions(
   files: SiteFiles,
   versions: readonly NewVersion[],
   rows: readonly LockRow[],
+  say: (line: string) => void = () => undefined,
 ): string[] {
   const project = files.project ?? projectFolder(process.cwd());
-  const { inventory, overlay } = textsOf(files);
-  const before = overlay ? [inventory, overlay] : [inventory];
-  const changes = versions.flatMap((version) => changesOf(before, version));
-  const after = before.map((one) => {
-    const edits = changes.filter(({ holder }) => holder === one).map(({ edit }) => edit);
-    return { ...one, text: withValues(one.text, ...edits) };
-  });
-  const { lock } = siteWithoutHostKeys(
-    examine(layers, { inventory: after[0]!, ...(after[1] && { overlay: after[1] }) }),
-  ).artifacts;
+  const texts = textsOf(files);
+  const { inventory, overlay, readIncluded = noIncludes } = texts;
+  const own = {
+    ...inventory,
+    data: withIncludes(parseYaml(inventory, "one key"), readIncluded).source.value,
+  };
+  const over = overlay && { ...overlay, data: inventoryData(overlay.text, overlay.file) };
+  const changes = versions.flatMap((version) => changesOf(over ? [own, over] : [own], version));
+  const editsIn = (layer: Layer) =>
+    changes.filter(({ holder }) => holder === layer).map(({ edit }) => edit);
+  const { text, overrides } = editedInventory(texts, editsIn(own));
+  const after = {
+    inventory: { ...inventory, text },
+    ...(over && { overlay: { file: over.file, text: withValues(over.text, ...editsIn(over)) } }),
+  };
+  const { lock } = siteWithoutHostKeys(examine(layers, { ...after, readIncluded })).artifacts;
   const isLockChanged = rows.length > 0 && writeRows(project, lock, rows);
-  const changed = after.filter(({ text }, index) => text !== before[index]!.text);
-  for (const { file, text } of changed) rewrite(resolve(project, file), () => text);
+  const changed = [
+    ...(text === inventory.text ? [] : [after.inventory]),
+    ...(after.overlay && after.overlay.text !== overlay?.text ? [after.overlay] : []),
+  ];
+  for (const edited of changed) rewrite(resolve(project, edited.file), () => edited.text);
+  for (const line of overrides) say(line);
   return [...changed.map(({ file }) => file), ...(isLockChanged ? [lock] : [])];
+}
+
+/** The stack's own file, whose data are with those of its includes, or the overlay. */
+interface Layer extends SourceText {
+  readonly data: unknown;
 }
 
 /** An edit, and the text that it belongs in. */
 interface Change {
-  readonly holder: SourceText;
+  readonly holder: Layer;
   readonly edit: Edit;
 }
 
-function changesOf(texts: readonly SourceText[], version: NewVersion): Change[] {
+function changesOf(texts: readonly Layer[], version: NewVersion): Change[] {
   const release = ["releases", version.release];
   if ("chart" in version)
     return [
@@ -97,7 +116,7 @@ function changesOf(texts: readonly SourceText[], version: NewVersion): Change[] 
 
 /** The volume keeps its name, whose default follows from the mount path. */
 function layoutChanges(
-  texts: readonly SourceText[],
+  texts: readonly Layer[],
   at: Path,
   { container, layout: { from, to, pgdata } }: NewLayout,
 ): Change[] {
@@ -124,19 +143,14 @@ function layoutChanges(
   return edits.map((edit) => ({ holder, edit }));
 }
 
-const valueIn = ({ text, file }: SourceText, path: Path) =>
-  valueAt(inventoryData(text, file), path);
+const valueIn = ({ data }: Layer, path: Path) => valueAt(data, path);
 
 /** The text whose value counts: an overlay comes last, and replaces the inventory's. */
-function holderOf(texts: readonly SourceText[], path: Path): SourceText | undefined {
+function holderOf(texts: readonly Layer[], path: Path): Layer | undefined {
   return texts.findLast((one) => valueIn(one, path) !== undefined);
 }
 
-function changeAt(
-  texts: readonly SourceText[],
-  path: Path,
-  change: (old: unknown) => unknown,
-): Change {
+function changeAt(texts: readonly Layer[], path: Path, change: (old: unknown) => unknown): Change {
   const holder = holderOf(texts, path);
   if (holder === undefined)
     throw new Error(

@@ -7,12 +7,13 @@ import type { KubernetesCluster } from "./kubernetes-cluster";
 
 /**
  * The provider of all objects and releases in a site's cluster. There is only one, since the engine starts two processes for
- * each. It depends only on the cluster: a resource that also needs storage must declare that dependency itself.
+ * each. It depends only on the cluster and its admission policy: a resource that also needs storage must declare that dependency itself.
  */
 export function apiProvider(
   site: string,
   cluster: KubernetesCluster,
   parent: pulumi.Resource,
+  admission: readonly pulumi.Resource[] = [],
 ): Provider {
   return new Provider(
     "kubernetes",
@@ -36,7 +37,7 @@ export function apiProvider(
     {
       parent,
       // It contacts its cluster only once, at registration, and would treat one that does not exist yet as unreachable.
-      dependsOn: [...cluster.ready],
+      dependsOn: [...cluster.ready, ...admission],
       aliases: apiProviderAliases(parent),
     },
   );

@@ -4,6 +4,9 @@ export const traefik = "croft-web";
 /** The prefix of the annotations that configure the routers of an Ingress. */
 export const routerAnnotation = "traefik.ingress.kubernetes.io/router";
 
+/** With the value "internet", an Ingress that is no part of the inventory is public. */
+export const audienceAnnotation = "croft.internal/from";
+
 /** The entry point of Traefik that only a tunnel's connector uses. Its Service has the same name. */
 export const tunnelEntryPoint = { name: "tunnel", port: 8444 };
 

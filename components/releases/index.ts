@@ -39,7 +39,7 @@ export { liveSecretsOf } from "./diagnosis/live-secrets";
 export { lastLogLines, quotableLines, renderLog } from "./diagnosis/logs";
 export { SlowImages } from "./install/slow-images";
 export { checkedAnnotation } from "./kinds/release-check/passed";
-export { newestRevision } from "./kinds/release-objects/record";
+export { newestRevision } from "./live/record";
 export { skipDeleteHooksAdvice } from "./live/chart/removal";
 export { keep, readKept } from "./live/chart/secrets";
 export { unmountedProbe, unmountedProblems } from "./live/unmounted";

@@ -125,9 +125,12 @@ export class Releases extends pulumi.ComponentResource {
       };
       const { metadata, postRenderer } =
         plan.secretsOf === undefined ? charts.ofReleases[plan.name]! : charts.own;
-      const versions = pulumi.unsecret(
-        pulumi.output(values).apply((known) => versionsOf(metadata, known)),
-      );
+      // A secret from another resource may be unknown in a preview, which must still tell an edit from an upgrade.
+      const written = versionsOf(metadata, plan.values);
+      const versions =
+        mentionsIn(written).length === 0
+          ? pulumi.output(written)
+          : pulumi.unsecret(pulumi.output(values).apply((known) => versionsOf(metadata, known)));
       const upgrade = planUpgrade(site, plan.name, pulumi.getStack(), args.backups?.host);
       const before = plan.after.flatMap((one) => done.get(one)!);
       // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and

@@ -23,9 +23,12 @@ function hostOf(env: ScriptEnvironment): Host | undefined {
   const { CROFT_OVERLAY: overlay, PULUMI_OPTION_CONFIG_FILE: settings } = process.env;
   const project = projectFolder(process.cwd());
   const inventory = inventoryOf(project, env.CROFT_STACK, settings || undefined);
-  return loadSite(layers, { inventory, project, ...(overlay && { overlay }) }).hosts.find(
-    ({ name, hostKey }) => name === env.CROFT_HOST && hostKey === env.CROFT_HOST_KEY,
-  );
+  return loadSite(layers, {
+    stack: env.CROFT_STACK,
+    inventory,
+    project,
+    ...(overlay && { overlay }),
+  }).hosts.find(({ name, hostKey }) => name === env.CROFT_HOST && hostKey === env.CROFT_HOST_KEY);
 }
 
 /** @throws NotOwnedError */

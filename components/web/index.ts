@@ -12,3 +12,11 @@ export {
 } from "./plan";
 export { certificateFingerprint } from "./render-start-page";
 export { ownedDomainFault } from "./validate";
+export {
+  choiceAdvice,
+  type ForeignIngress,
+  foreignIngresses,
+  type Ingress,
+  openingCommand,
+  ownIngressesOf,
+} from "./foreign/ingresses";

@@ -1,6 +1,7 @@
 import { stringify } from "yaml";
 import { entryPointsOf } from "../kubernetes/ingress-class";
 import type { Authentication } from "./access-schema";
+import { defaultGuard } from "./foreign/ingresses";
 import type { OutsidePlan } from "./plan";
 import { isRestricted, priorityOf } from "./priority";
 import { outsideRoutes, traefik } from "./render";
@@ -29,6 +30,7 @@ export function renderOutside(
     services: ifAny(Object.fromEntries(pages.map(serviceOf))),
     middlewares: {
       home: { ipAllowList: { sourceRange: home } },
+      [defaultGuard]: { chain: { middlewares: ["home"] } },
       // No connection comes from this address.
       ...(hasTunnel && { [refusal]: { ipAllowList: { sourceRange: ["255.255.255.255/32"] } } }),
       // Otherwise a browser would show an old start page for a tenth of its age.

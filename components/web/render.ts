@@ -1,5 +1,6 @@
 import { parseAddress } from "../../inventory/network";
 import {
+  audienceAnnotation,
   entryPointsOf,
   routerAnnotation,
   traefik,
@@ -187,6 +188,9 @@ const backendOf = ({ service, port }: WebAppPlan) => ({
   service: { name: service, port: { number: port } },
 });
 
+/** Without it, the admission policy would make a public route private. */
+const audienceOf = ({ from }: Route) => from === "internet" && { [audienceAnnotation]: from };
+
 /** Traefik disables a router whose middleware it lacks, so a web app is never served without. */
 export function routerAnnotations(
   entryPoints: readonly string[],
@@ -218,11 +222,13 @@ export function renderIngress(
     ...(app.id === startPageId ? ["uncached"] : []),
   ];
   // The rule for the exact path is shorter than that for "/", so it cannot have the default priority.
-  const annotations =
-    (path !== undefined || middlewares.length > 0 || throughTunnel) &&
-    routerAnnotations(entryPointsOf(throughTunnel), middlewares, app.priority);
+  const annotations = {
+    ...((path !== undefined || middlewares.length > 0 || throughTunnel) &&
+      routerAnnotations(entryPointsOf(throughTunnel), middlewares, app.priority)),
+    ...audienceOf(app),
+  };
   return {
-    metadata: { name: ingressName(app), namespace, ...(annotations && { annotations }) },
+    metadata: { name: ingressName(app), namespace, annotations },
     spec: {
       ingressClassName: traefik,
       rules: [{ host, http: { paths } }],
@@ -244,6 +250,7 @@ export function renderExemptIngress(app: WebAppPlan, authentication: Authenticat
       app.priority + 1,
     ),
     [`${routerAnnotation}.pathmatcher`]: "PathRegexp",
+    ...audienceOf(app),
   };
   // Kubernetes demands a slash at the beginning, which is here repeated zero times.
   const path = `/{0}${exemptPattern(login!.except!)}`;

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { sections } from "../../components/schema";
 import { defaults, defaultsYear } from "../defaults";
+import { includeField } from "../include/resolve";
 import { sectionSchemas } from "../sections";
 import { artifacts } from "./artifacts";
 import { host, hostClass, neighbour, peer } from "./host";
@@ -16,6 +17,7 @@ export const inventory = z
       .literal(defaultsYear)
       .describe("The inventory's format, which decides the defaults of all other fields.")
       .meta({ examples: [defaultsYear] }),
+    include: includeField,
     classes: named(hostClass)
       .optional()
       .describe("Host classes, by name. Hosts of one class are configured identically."),

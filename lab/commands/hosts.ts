@@ -5,7 +5,6 @@ import { statedIn, versionsOf } from "../../artifacts/stated";
 import { Upstream } from "../../artifacts/upstream";
 import { pathText } from "../../inventory/fault";
 import { inventoryData } from "../../inventory/parse";
-import { readInventory } from "../../inventory/project";
 import { isolate } from "../../inventory/twin/endpoints";
 import { Engine } from "../engine/engine";
 import { dueBuilds, withForecast } from "../forecast";
@@ -21,7 +20,7 @@ import { goBinary } from "../toolchain/go-binaries";
 import { requireGoFor } from "../toolchain/go-build";
 import { ensureToolchain, ensureWireguardGo } from "../toolchain/toolchain";
 import { ensureWorkstation } from "../toolchain/workstation";
-import { hostFacts } from "../twin/inventory";
+import { flatInventory, hostFacts } from "../twin/inventory";
 import { raiseLimits } from "../twin/limits";
 import type { MirrorFacts } from "../twin/overlay";
 import { twinNetwork } from "../twin/plan";
@@ -56,7 +55,7 @@ export async function raiseHosts(
   inventory?: string,
 ): Promise<Raised> {
   // Checks that may fail come before the slow steps.
-  const text = readInventory(projectRoot(), stack, inventory);
+  const text = flatInventory(projectRoot(), stack, inventory);
   const stated = inventoryData(text);
   const site = statedIn(stated);
   const names = hostFacts(text).map(({ name }) => name);

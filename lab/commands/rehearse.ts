@@ -1,5 +1,6 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join, relative } from "node:path";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { extract } from "tar";
 import { UsageError } from "../../commands/command-line";
 import { inventoryOf } from "../../inventory/project";
 import { projectRoot, stackPaths } from "../paths";
@@ -7,6 +8,7 @@ import { renderReport } from "../rehearsal/report";
 import { watch } from "../rehearsal/watch";
 import { watchedOf } from "../rehearsal/watched";
 import { run } from "../twin/run";
+import { flatInventory } from "../twin/inventory";
 import type { Command } from "./command";
 import { raiseHosts } from "./hosts";
 
@@ -44,13 +46,16 @@ export const rehearse: Command = {
   },
 };
 
-/** Writes a stack's inventory from a git revision to the lab's folder. @returns its path, relative to the project */
+/** Writes a stack's inventory and its includes from a git revision to the lab's folder, as one file. @returns its path, relative to the project */
 async function committedInventory(stack: string, revision: string): Promise<string> {
   const root = projectRoot();
-  const path = inventoryOf(root, stack);
-  const shown = await run("git", ["show", `${revision}:./${path}`], { cwd: root });
-  const copy = join(stackPaths(root, stack).folder, "rehearsal", "before.yaml");
-  mkdirSync(dirname(copy), { recursive: true });
-  writeFileSync(copy, shown.stdout);
+  const folder = join(stackPaths(root, stack).folder, "rehearsal");
+  const [archive, project] = [join(folder, "project.tar"), join(folder, "project")];
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(project, { recursive: true });
+  await run("git", ["archive", "--output", archive, revision], { cwd: root });
+  await extract({ file: archive, cwd: project });
+  const copy = join(folder, "before.yaml");
+  writeFileSync(copy, flatInventory(project, stack, inventoryOf(root, stack)));
   return relative(root, copy);
 }

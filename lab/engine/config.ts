@@ -5,6 +5,7 @@ import { secretSettings } from "../../components/releases/secrets/secrets";
 import { upsPasswordSetting } from "../../components/ups/schema";
 import { userPasswordSetting } from "../../components/web/access-schema";
 import { inventoryData } from "../../inventory/parse";
+import { isEncrypted } from "../../inventory/project";
 
 interface StackConfig {
   readonly config?: Record<string, unknown>;
@@ -67,12 +68,4 @@ function declaredSecrets(inventory: string): Record<string, string> {
       ...(ups ? [upsPasswordSetting] : []),
     ].map((setting) => [`croft:${setting}`, `lab-${setting}`]),
   );
-}
-
-/** An encrypted value is a mapping with the key `secure`, at any depth of a structured value. */
-function isEncrypted(value: unknown): boolean {
-  if (typeof value !== "object" || value === null) {
-    return false;
-  }
-  return "secure" in value || Object.values(value).some(isEncrypted);
 }

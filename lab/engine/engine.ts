@@ -13,6 +13,7 @@ import { inventoryOf } from "../../inventory/project";
 import { projectRoot, type StackPaths } from "../paths";
 import type { Progress } from "../progress";
 import { run, runAttached, type RunResult } from "../twin/run";
+import { flatInventory } from "../twin/inventory";
 import { renderConfig } from "./config";
 import { labVariables, processEnvironment } from "./environment";
 import { isStale } from "./locks";
@@ -47,7 +48,9 @@ export class Engine {
     const read = (path: string) => (existsSync(path) ? readFileSync(path, "utf8") : undefined);
     const project = read(join(this.root, `Pulumi.${this.stack}.yaml`));
     const chosen = inventory ?? inventoryOf(this.root, this.stack);
-    const declared = read(resolve(this.root, chosen));
+    const declared = existsSync(resolve(this.root, chosen))
+      ? flatInventory(this.root, this.stack, chosen)
+      : undefined;
     writeFileSync(
       this.paths.config,
       renderConfig(project, read(this.paths.config), chosen, declared),

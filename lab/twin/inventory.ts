@@ -1,5 +1,13 @@
+import { declaredInventory } from "../../inventory/include/files";
+import { isMapping } from "../../inventory/is-mapping";
 import { inventoryData } from "../../inventory/parse";
 import type { HostFacts } from "./plan";
+
+/** A stack's inventory and its includes as one text. @param file another one than the stack's own, relative to the project */
+export function flatInventory(project: string, stack: string, file?: string): string {
+  const inventory = declaredInventory(project, stack, file);
+  return isMapping(inventory) ? JSON.stringify({ ...inventory, include: undefined }) : "";
+}
 
 interface Shape {
   readonly hosts?: Record<string, HostShape | null>;

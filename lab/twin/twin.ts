@@ -1,6 +1,5 @@
 import { mkdirSync, renameSync, writeFileSync } from "node:fs";
 import { inventoryData } from "../../inventory/parse";
-import { readInventory } from "../../inventory/project";
 import { command } from "../../inventory/suggest";
 import { projectRoot, stackPaths, type StackPaths } from "../paths";
 import type { Progress } from "../progress";
@@ -10,7 +9,7 @@ import { existingHosts } from "./existing";
 import { ensureFirewall } from "./firewall";
 import { ensureHosts } from "./hosts";
 import { ensureImage } from "./image";
-import { hostFacts, virtualIpIn } from "./inventory";
+import { flatInventory, hostFacts, virtualIpIn } from "./inventory";
 import { debianArchitecture, type MirrorFacts, renderOverlay } from "./overlay";
 import { planTwin, type TwinHost, type TwinPlan } from "./plan";
 import { removeHost } from "./remove";
@@ -24,7 +23,7 @@ export class Twin {
     readonly strays: readonly TwinHost[],
     readonly paths: StackPaths,
     readonly docker: Docker,
-    /** The text of the inventory. */
+    /** From `flatInventory`. */
     private readonly inventory: string,
   ) {}
 
@@ -56,7 +55,7 @@ export class Twin {
 
   private static async of(stack: string, docker: Docker, inventory?: string): Promise<Twin> {
     const root = projectRoot();
-    const text = readInventory(root, stack, inventory);
+    const text = flatInventory(root, stack, inventory);
     const paths = stackPaths(root, stack);
     const existing = await existingHosts(docker, stack, paths.disks);
     const plan = planTwin(stack, hostFacts(text), paths.disks, existing);

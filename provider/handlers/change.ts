@@ -59,6 +59,9 @@ export const update: Handler<"update"> = async (run, call) => {
 
 export const remove: Handler<"delete"> = async (run, call) => {
   const kind = run.kindOf(call.type);
+  const successor =
+    kind.survivesRenaming && run.declared.get(`${call.type} ${kind.id(call.inputs)}`);
+  if (successor && successor !== call.urn) return;
   const current = await run.book.current(call.urn, call.inputs);
   const forget = (reason: string) =>
     run.warn(call, `${reason}, so this stack only forgets what it had there`);

@@ -10,6 +10,8 @@ export const check: Handler<"check"> = (run, { type, urn, olds, news }) => {
   const kind = run.kindOf(type);
   const inputs = withoutOffline(olds, withKeptInputs(kind, olds, news));
   const failures = checkInputs(kind, news);
+  if (kind.survivesRenaming && failures.length === 0)
+    run.declared.set(`${type} ${kind.id(inputs)}`, urn);
   const inspect = failures.length === 0 && run.inspections.get(urn);
   run.inspections.delete(urn);
   return inspect ? inspect(inputs).then(() => ({ inputs, failures })) : { inputs, failures };

@@ -16,6 +16,8 @@ export class Run {
   readonly reread = new Map<string, Properties>();
   /** What a read has to say about the declaration that follows it, by resource. */
   readonly inspections = new Map<string, (declared: Properties) => Promise<void>>();
+  /** The URN of each object that is declared in this run and survives renaming, by its type and ID. */
+  readonly declared = new Map<string, string>();
   private readonly warned = new Set<string>();
   private ownHosts: Promise<void> | undefined;
 

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
+import { renderDeclarations } from "../../inventory/declarations";
 import { inventoryJsonSchema, renderJsonSchema } from "../../inventory/json-schema";
 import { renderReference } from "../../inventory/reference";
 
@@ -9,6 +10,12 @@ const schema = inventoryJsonSchema();
 
 test("stacks/schema.json is what `npm run docs` writes", () => {
   expect(readFileSync(join(root, "stacks", "schema.json"), "utf8")).toBe(renderJsonSchema(schema));
+});
+
+test("types/inventory.d.ts is what `npm run docs` writes", async () => {
+  expect(readFileSync(join(root, "types", "inventory.d.ts"), "utf8")).toBe(
+    await renderDeclarations(),
+  );
 });
 
 test("docs/inventory.md is what `npm run docs` writes", () => {

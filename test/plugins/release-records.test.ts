@@ -6,7 +6,7 @@ import { createServer, type AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Get } from "../../components/kubernetes/live/api/helm-records";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
-import { lastDeployed, recordData } from "../../components/releases/kinds/release-objects/record";
+import { lastDeployed, recordData } from "../../components/releases/live/record";
 import { FakeSession } from "../components/kubernetes/fake-session";
 import { freePorts } from "../support/free-ports";
 import { at, namespace, ReleaseSite } from "./support/release-site";

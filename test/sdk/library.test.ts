@@ -19,10 +19,13 @@ import { parse, stringify } from "yaml";
 import { renderLock } from "../../artifacts/lock";
 import { projectFiles } from "../../commands/init/files";
 import { switchToTypeScript } from "../../commands/init/typescript";
+import { layers } from "../../components/layers";
+import { loadSite } from "../../inventory/load";
 import { connectionOf } from "../../sdk/lookup";
+import type { Declared as TestedSite } from "../../sdk/testing";
 import { everyArtifact } from "../support/artifacts";
 import { exampleOf } from "../support/library-examples";
-import { hostKey, siteOf } from "../support/stacks";
+import { hostKey } from "../support/stacks";
 
 const root = join(__dirname, "../..");
 const folder = mkdtempSync(join(tmpdir(), "croft-library-"));
@@ -54,18 +57,34 @@ const cluster = {
   kubernetes: { version: "v1.36.8", containerd: "2.2.0", parallelReleases: 2 },
 };
 const home = { ...cluster, releases: { wiki: { image: "wiki:1" } } };
+const shared = {
+  ...cluster,
+  include: ["stacks/apps.ts"],
+  web: { domain: "home.internal", certificates: "own", startPage: false },
+  volumes: { defaultHost: "pi1" },
+  backups: { to: "pi1:/srv/backups" },
+  releases: {
+    wiki: { image: "wiki:1", secrets: { key: "given" }, environment: { KEY: "$(secret:key)" } },
+  },
+};
 
 beforeAll(() => {
   for (const [path, text] of Object.entries(projectFiles("0.1.0"))) write(path, text);
-  for (const [stack, inventory] of Object.entries({ bare, cluster, home }))
+  for (const [stack, inventory] of Object.entries({ bare, cluster, home, shared }))
     write(`stacks/${stack}.yaml`, stringify(inventory));
-  write("lock.yaml", renderLock(everyArtifact(siteOf(home)).lock));
-  mkdirSync(join(folder, "node_modules"));
+  write("stacks/apps.ts", exampleOf("TypeScript", "stacks"));
+  const withAll = loadSite(layers, { project: folder, inventory: "stacks/shared.yaml" });
+  write("lock.yaml", renderLock(everyArtifact(withAll).lock));
+  write("Pulumi.home.yaml", "");
+  mkdirSync(join(folder, "node_modules"), { recursive: true });
   symlinkSync(root, join(folder, "node_modules/croft"));
   for (const name of ["@pulumi", "@types", "typescript"])
     symlinkSync(join(root, "node_modules", name), join(folder, "node_modules", name));
   switchToTypeScript(folder, root);
   write("generated.ts", readFileSync(join(folder, "index.ts"), "utf8"));
+  write("generated.test.ts", readFileSync(join(folder, "index.test.ts"), "utf8"));
+  write("hosts.ts", exampleOf("Files, units and packages"));
+  write("secrets.ts", exampleOf("Outputs as secrets"));
   write("index.ts", exampleOf("A Kubernetes object"));
   write("command.ts", exampleOf("A command on a host"));
   write("index.test.ts", exampleOf("A unit test"));
@@ -75,7 +94,9 @@ beforeAll(() => {
     // @ts-expect-error: the declarations are found, and are not \`any\`
     datacentre().site.hosts[0].meshAdress;
     // @ts-expect-error: so are those of the outputs
-    datacentre().outputs.kubeconfigs;`,
+    datacentre().outputs.kubeconfigs;
+    // @ts-expect-error: and those of the inventory
+    const release: import("croft/inventory").Release = { imgae: "wiki:1" };`,
   );
   must("node", "node_modules/typescript/bin/tsc");
 }, 300_000);
@@ -114,6 +135,74 @@ test("the project that init writes declares and exports what index.js does", () 
 test("the example of a unit test passes on that of a Kubernetes object", () =>
   expect(must("node", "--test", "--test-reporter=tap", "bin/index.test.js")).toContain("# pass 1"));
 
+test("the test that init writes passes", () =>
+  expect(must("node", "--test", "--test-reporter=tap", "bin/generated.test.js")).toContain(
+    "# pass 1",
+  ));
+
+/** What `runProgram` returns for another index.ts, or its error. */
+function underMocks(stack: string, code: string): TestedSite | string {
+  const former = readFileSync(join(folder, "index.ts"), "utf8");
+  onTestFinished(() => write("index.ts", former));
+  write("index.ts", code);
+  const program = `require("croft/testing").runProgram("${stack}").catch(({ message }) => message)
+    .then((result) => console.log(JSON.stringify(result)))`;
+  return JSON.parse(must("node", "-e", program)) as TestedSite | string;
+}
+
+test("the view has a component's images, volumes and web apps, and the program's public Ingress", () => {
+  const ingress = (name: string, annotations: object) =>
+    `new Ingress("${name}", { metadata: { annotations: ${JSON.stringify(annotations)} }, spec: { ingressClassName: "croft-web",
+      rules: [{ host: "${name}.example.org", http: { paths: [{ path: "/" }] } }] } }, { provider: home.kubernetes.provider });`;
+  const { releases, exposure } = underMocks(
+    "shared",
+    `import { Ingress } from "@pulumi/kubernetes/networking/v1";
+    ${exampleOf("Outputs as secrets")}
+    ${ingress("blog", { "croft.internal/from": "internet" })} ${ingress("diary", {})}`,
+  ) as TestedSite;
+  expect(releases["news"]).toEqual({
+    namespace: "news",
+    images: ["docker.io/freshrss/freshrss:1.27.1"],
+    volumes: [{ name: "news-var-www-freshrss-data", backup: "paused" }],
+    webApps: [{ url: "https://news.home.internal/", from: "home", login: false }],
+  });
+  expect(exposure).toEqual({
+    "https://blog.example.org/": { purpose: "Ingress default/blog", login: false },
+  });
+});
+
+test("a secret of the program that no release is given is refused", () =>
+  expect(
+    underMocks("shared", exampleOf("Outputs as secrets").replace("wiki.key", "wiki.kye")),
+  ).toContain("is no `given` secret of this stack; did you mean wiki.key?"));
+
+test("the example of a file, a unit and packages declares them on the host", () => {
+  const own = run("home", 'require("./bin/hosts.js")').declared.filter(
+    ({ name }) => name === "vnstat",
+  );
+  expect(own).toMatchObject([
+    { type: "croft:host:Packages", inputs: { access: { host: "pi1" }, packages: { vnstat: "" } } },
+    { type: "croft:host:File", inputs: { mode: "0644", sensitive: false } },
+    { type: "croft:host:Service", inputs: { files: { "/etc/vnstat.conf": "/etc/vnstat.conf" } } },
+  ]);
+});
+
+test.each([
+  ["HostFile", { path: "/etc/hosts" }, "Croft"],
+  ["HostFile", { path: "/etc//chrony/../chrony/chrony.conf" }, "Croft"],
+  ["HostFile", { path: "/etc/kubernetes/manifests/own.yaml" }, "Croft"],
+  ["HostFile", { path: "/etc/sysctl.d/90-croft.conf" }, "Croft"],
+  ["HostFile", { path: "/etc/systemd/system/chrony.service.d/own.conf" }, "Croft"],
+  ["HostUnit", { unit: "ssh.service" }, "Croft"],
+  ["HostFile", { path: "/etc/motd" }, "the HostFile motd"],
+])("a %s with %j is refused", (resource, args, owner) => {
+  const code = `((sdk, host = sdk.datacentre().hosts.pi1) => [
+    new sdk.HostFile("motd", { host, path: "/etc/motd", content: "" }),
+    new sdk.${resource}("own", { host, content: "", ...${JSON.stringify(args)} }),
+  ])(require("croft/sdk"))`;
+  expect(run("bare", code).result).toContain(`on pi1, which ${owner} manages`);
+});
+
 test("the example of a command connects with the host's pinned key", () => {
   const { declared, result } = run("home", 'require("./bin/command.js")');
   const { connection } = declared.find(({ name }) => name === "kernel")!.inputs;
@@ -137,9 +226,12 @@ test("importing the library declares nothing, and leaves the process as it is", 
   const program = `const pulumi = require("@pulumi/pulumi");
     const state = () => [pulumi.log.debug, Error.prepareStackTrace, JSON.stringify([process.env, process.eventNames()])];
     const before = state();
-    const exported = Object.keys(require("croft/sdk"));
+    const exported = Object.keys(require("croft/sdk")).sort();
     console.log(JSON.stringify([exported, state().map((one, n) => one === before[n])]));`;
-  expect(JSON.parse(must("node", "-e", program))).toEqual([["datacentre"], [true, true, true]]);
+  expect(JSON.parse(must("node", "-e", program))).toEqual([
+    ["HostFile", "HostPackages", "HostUnit", "datacentre"],
+    [true, true, true],
+  ]);
   expect(run("home", 'require("croft/sdk")').declared).toEqual([]);
 });
 
@@ -234,13 +326,13 @@ test("types/ is what `npm run docs` writes", () => {
   );
   const textsIn = (place: string) =>
     readdirSync(place, { recursive: true, encoding: "utf8" })
-      .filter((path) => path.endsWith(".ts"))
+      .filter((path) => path.endsWith(".ts") && path !== "inventory.d.ts")
       .sort()
       .map((path) => `// ${path}\n${readFileSync(join(place, path), "utf8")}`)
       .join("");
   expect(textsIn(join(root, "types"))).toBe(textsIn(fresh));
   // An import of a module that has no declarations would silently be `any` in users' projects.
   expect(new Set(textsIn(fresh).match(/(?<=from ")\.[^"]*/g))).toEqual(
-    new Set(["./types", "../components/outputs"]),
+    new Set(["./types", "./hosts", "../components/outputs"]),
   );
 });

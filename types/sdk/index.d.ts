@@ -1,6 +1,7 @@
-import type { Datacentre } from "./types";
+import type { Datacentre, DatacentreArgs } from "./types";
 export type { DatacentreOutputs } from "../components/outputs";
-export type { Connection, Datacentre, Host, Release, Site } from "./types";
+export { HostFile, type HostFileArgs, HostPackages, type HostPackagesArgs, HostUnit, type HostUnitArgs, } from "./hosts";
+export type { Connection, Datacentre, DatacentreArgs, Host, Release, Site } from "./types";
 /**
  * Reads the stack's inventory, lock file and secrets, and declares all resources of the site. Call it once in a program.
  * When an update has ended, it backs up the state and the project.
@@ -13,4 +14,4 @@ export type { Connection, Datacentre, Host, Release, Site } from "./types";
  *
  * @throws with all faults at once if the inventory is invalid or a secret is missing, before any resource is declared
  */
-export declare function datacentre(): Datacentre;
+export declare function datacentre(args?: DatacentreArgs): Datacentre;

@@ -1,12 +1,20 @@
 import type { Provider } from "@pulumi/kubernetes/provider";
-import type { Resource } from "@pulumi/pulumi";
+import type { Input, Resource } from "@pulumi/pulumi";
 import type { DatacentreOutputs } from "../components/outputs";
+export interface DatacentreArgs {
+    /**
+     * Values for the `given` secrets of releases, by "RELEASE.NAME". They win over the stack's configuration, and the releases wait
+     * for the resources that they come from.
+     * @default none
+     */
+    readonly secrets?: Readonly<Record<string, Input<string>>>;
+}
 /** A site whose resources have been declared. */
 export interface Datacentre {
     /** The inventory. These are plain values, so they may decide which resources exist. */
     readonly site: Site;
     /**
-     * Each host by name, for `dependsOn`. It is complete when the host has its packages and basic settings.
+     * Each host by name, for `dependsOn` and as the `host` of a HostFile, a HostUnit or HostPackages. It is complete when the host has its packages and basic settings.
      * @throws if the inventory has no host of that name
      */
     readonly hosts: Readonly<Record<string, Resource>>;

@@ -1,5 +1,5 @@
 import { secretsPlaceOf } from "../../releases/charts/plan";
-import { lastDeployed, recordData } from "../../releases/kinds/release-objects/record";
+import { lastDeployed, recordData } from "../../releases/live/record";
 import {
   keep,
   type KeptSecrets,

@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { isMapping } from "../../../inventory/is-mapping";
 import { differingFields } from "../../kubernetes/live/addons/object-differences";
 import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { Released } from "../live/manifest";
 import type { GeneratedKeys } from "./rendering";
 import { isLasting } from "./containers";
 import { at, claimsOf, containersOf, isCrd, nameOf, secretDataOf } from "./objects";

@@ -1,7 +1,7 @@
 /** Where the containers of a rendered chart keep their files. */
 import { posix } from "node:path";
 import { type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { Released } from "../live/manifest";
 import { at, containersOf, hookEventsOf, listAt, podSpecOf } from "./objects";
 import type { ChartContainer, ChartMount } from "./rendering";
 

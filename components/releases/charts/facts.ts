@@ -3,7 +3,7 @@ import { printable } from "../../../inventory/one-line";
 import { sha256 } from "../../../provider/text";
 import { annotationsOf, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { ClaimRequest } from "../../volumes/schema";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { Released } from "../live/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
 import { chartContainersOf, isLasting } from "./containers";
 import { needsHelmsWait } from "./hooks";

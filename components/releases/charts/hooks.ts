@@ -1,6 +1,6 @@
 /** What a chart's hooks mean for the way in which Helm runs. Pure. */
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { Released } from "../live/manifest";
 import { hookEventsOf } from "./objects";
 
 /**

@@ -1,5 +1,5 @@
 import type { Site } from "../../../inventory/site";
-import { loginMiddlewares, traefik } from "../../kubernetes/ingress-class";
+import { audienceAnnotation, loginMiddlewares, traefik } from "../../kubernetes/ingress-class";
 import type { Release } from "../schema";
 import { type Audience, hostOfPage, isPublicWebApp, isRoutePath, type Login } from "../schema/page";
 import type { IngressRule } from "./rendering";
@@ -94,6 +94,10 @@ function rulesOf(site: Site, { rendering }: Release): IngressRule[] {
   });
 }
 
+/** Helm gives no hook to a post-renderer, so the admission policy decides. */
+const audienceOfHook = ({ isPublicHook }: IngressRule): Audience =>
+  isPublicHook ? "internet" : "home";
+
 /** None without `web`. What a `page` stands for is left out. */
 export function chartRoutes(site: Site, release: Release): ChartRoute[] {
   const { web } = site;
@@ -108,7 +112,7 @@ export function chartRoutes(site: Site, release: Release): ChartRoute[] {
       return {
         ...{ release: release.name, host, service, port },
         ...(isRoutePath(path) && { path }),
-        from: rule.isHook && isServed(site, rule) ? "internet" : (release.ingressFrom ?? "home"),
+        from: rule.isHook ? audienceOfHook(rule) : (release.ingressFrom ?? "home"),
         ...(getsLogin(site, release, rule) && { login: {} }),
         isNamed: /^[a-z0-9-]+\.(.*)$/.exec(host)?.[1] === web.domain,
       };
@@ -128,9 +132,13 @@ export function ingressWarnings(site: Site, release: Release): string[] {
   return [
     ...about(
       rules.filter(
-        (rule) => rule.isHook && isServed(site, rule) && release.ingressFrom !== "internet",
+        (rule) =>
+          rule.isHook &&
+          !rule.isPublicHook &&
+          isServed(site, rule) &&
+          release.ingressFrom === "internet",
       ),
-      "is a Helm hook, which Croft cannot make private; disable it in `values`, or add `ingressFrom: internet`",
+      `is a Helm hook, and so stays private; give it the annotation \`${audienceAnnotation}: internet\` in \`values\``,
     ),
     ...about(
       chartRoutes(site, release).filter(({ isNamed }) => !isNamed),

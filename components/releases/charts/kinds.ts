@@ -1,6 +1,6 @@
 /** Helm fails on an object whose kind the cluster does not know. */
 import type { Site } from "../../../inventory/site";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { Released } from "../live/manifest";
 import type { Release } from "../schema";
 import { at, isCustomResource, listAt, nameOf } from "./objects";
 

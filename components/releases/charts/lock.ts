@@ -6,14 +6,14 @@ import { versions, workstationVersions } from "../../../artifacts/versions";
 import { textAt } from "../../../inventory/load";
 import { positionKey } from "../../../inventory/source";
 import { chartReleasesIn, type Release } from "../schema";
-import { withValuesFiles } from "../schema/values-files";
+import { withReleaseValues } from "../schema/values-files";
 import { chartImages } from "./images";
 import { withRenderedCharts } from "./prerender";
 
 /** @param inventory as parsed from YAML; its faults are reported by its preview */
 export function renderedChartsIn(inventory: unknown, project: string): readonly Release[] {
   const positions = new Map([[positionKey([]), { file: "", line: 1, column: 1 }]]);
-  const { source } = withValuesFiles({ value: inventory, positions }, textAt(project));
+  const { source } = withReleaseValues({ value: inventory, positions }, textAt(project));
   const { kubernetes = { version: `v${versions.kubernetes}` } } = statedIn(inventory);
   return withRenderedCharts({ releases: chartReleasesIn(source.value), kubernetes }, project)
     .releases;

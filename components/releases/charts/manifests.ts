@@ -10,7 +10,7 @@ import { UsageError } from "../../../inventory/usage-error";
 import { allAliases } from "../../../inventory/yaml-limits";
 import { sha256 } from "../../../provider/text";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
-import { type Released, singly } from "../kinds/release-objects/manifest";
+import { type Released, singly } from "../live/manifest";
 import type { Release } from "../schema";
 import { at, containersOf, isCrd } from "./objects";
 import { putWorkFile, workFolder } from "./work-folder";

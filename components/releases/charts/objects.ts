@@ -1,7 +1,7 @@
 /** Questions about rendered Kubernetes objects. No API server has validated them, so any field may be missing. */
 import { valueAt } from "../../../inventory/source";
 import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { Released } from "../live/manifest";
 
 /** @param path "spec.template.spec" */
 export const at = (value: unknown, path: string): unknown => valueAt(value, path.split("."));

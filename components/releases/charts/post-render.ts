@@ -10,7 +10,7 @@ import {
   fieldsOf,
   without,
 } from "../../kubernetes/live/api/fields";
-import { type Released, releasedObjects } from "../kinds/release-objects/manifest";
+import { type Released, releasedObjects } from "../live/manifest";
 import type { Audience } from "../schema/page";
 import { chartContainersOf } from "./containers";
 import {

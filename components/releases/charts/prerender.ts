@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { manifestFiles } from "../../../inventory/manifest-files";
 import { sha256 } from "../../../provider/text";
 import type { Fields } from "../../kubernetes/live/api/fields";
-import { releasedObjects } from "../kinds/release-objects/manifest";
+import { releasedObjects } from "../live/manifest";
 import { inOrder, withChartDigest } from "../plan";
 import type { Release } from "../schema";
 import { mentionsIn, withSecrets } from "../secrets/secrets";
@@ -20,7 +20,7 @@ import { putWorkFile, workFolder } from "./work-folder";
 import type { ChartFacts, ChartSource, Rendering } from "./rendering";
 
 /** Raise it whenever the facts change, since they are cached. */
-const cacheVersion = 11;
+const cacheVersion = 12;
 
 /** It has the form of a generated secret, so that a chart's checks of its length pass. */
 export const secretPlaceholder = "5ec2e7".padEnd(32, "a");

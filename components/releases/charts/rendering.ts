@@ -26,6 +26,8 @@ export interface IngressRule {
   readonly ingress: string;
   /** Helm gives no hook to a post-renderer. @default absent: it is none */
   readonly isHook?: true;
+  /** Whether it is a hook that the admission policy leaves public. @default absent: it is not */
+  readonly isPublicHook?: true;
   /** An annotation with which another ingress controller would refuse clients. @default absent: it has none */
   readonly foreignAuth?: string;
   /** Empty if it names none. */

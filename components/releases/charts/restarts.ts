@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { without } from "../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
-import { type Released, releasedObjects } from "../kinds/release-objects/manifest";
+import { type Released, releasedObjects } from "../live/manifest";
 import { ownSecretOf } from "../secrets/secrets";
 import { leavesOf } from "../upgrade/versions";
 import type { ObjectChange } from "./changes";

@@ -1,6 +1,7 @@
 /** Where a chart's Ingresses and Services lead. Both the plans and the post-renderer ask this. */
 import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
-import type { Released } from "../kinds/release-objects/manifest";
+import type { Released } from "../live/manifest";
+import { audienceAnnotation } from "../../kubernetes/ingress-class";
 import {
   at,
   containersOf,
@@ -78,6 +79,8 @@ export function rulesOf(ingress: Released, services: readonly ChartService[]): I
     return {
       ingress: String(at(ingress, "metadata.name")),
       ...(hookEventsOf(ingress) !== "" && { isHook: true }),
+      ...(hookEventsOf(ingress) !== "" &&
+        annotationsOf(ingress)[audienceAnnotation] === "internet" && { isPublicHook: true }),
       ...(foreignAuth && { foreignAuth }),
       className,
       host: String(host || "*"),

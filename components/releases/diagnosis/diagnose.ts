@@ -4,7 +4,7 @@ import type { Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { maxListedPods, type Pod } from "../../kubernetes/live/pods/pod";
 import type { Named } from "../../lifecycle/steps";
-import { newestRevision } from "../kinds/release-objects/record";
+import { newestRevision } from "../live/record";
 import { podsByWorkload } from "../kinds/release-objects/unready";
 import { itemsAt } from "../upgrade/cluster";
 import { type Condition, type Finding, findingsOf, type PodEvent, type Remedy } from "./findings";

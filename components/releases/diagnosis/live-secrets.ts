@@ -1,7 +1,7 @@
 import type { Site } from "../../../inventory/site";
 import type { Get } from "../../kubernetes/live/api/helm-records";
 import type { Pod } from "../../kubernetes/live/pods/pod";
-import { newestRevision } from "../kinds/release-objects/record";
+import { newestRevision } from "../live/record";
 import type { Release } from "../schema";
 import { fullName, mentionsIn, secretsRelease, stringsIn } from "../secrets/secrets";
 

@@ -4,7 +4,7 @@ import type { Named } from "../../lifecycle/steps";
 import { findingsAmong } from "../diagnosis/diagnose";
 import { Outlook } from "../kinds/release-check/outlook";
 import { advanceRollout, awaitedObjects, readRollout } from "../kinds/release-check/rollout";
-import { newestRevision } from "../kinds/release-objects/record";
+import { newestRevision } from "../live/record";
 import { startUndeclared } from "./undeclared-replicas";
 
 /** Does for a chart that Helm is working on what a ReleaseCheck does afterwards. */

@@ -14,7 +14,7 @@ import { skippedHookAdvice } from "../charts/hooks";
 import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying";
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
-import { newestRevision } from "../kinds/release-objects/record";
+import { newestRevision } from "../live/record";
 import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
 import { readRecord } from "../upgrade/record";

@@ -3,7 +3,7 @@ import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { helmBinary } from "../charts/helm";
 import { isPreUpgradeHook } from "../charts/objects";
-import { newestRevision } from "../kinds/release-objects/record";
+import { newestRevision } from "../live/record";
 import { compareNext } from "../live/chart/next-revision";
 import { deleteWorkload, startFormerPods } from "../live/chart/recreate";
 import type { DeclaredChart } from "../live/chart/render";

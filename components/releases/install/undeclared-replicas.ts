@@ -4,7 +4,7 @@ import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { at } from "../charts/objects";
 import { applyReleased } from "../kinds/release-objects/applying";
-import { releasedObjects } from "../kinds/release-objects/manifest";
+import { releasedObjects } from "../live/manifest";
 import { Resources, within } from "../kinds/release-objects/resources";
 import { heldAnnotation, isLeftStopped } from "../kinds/release-objects/survey";
 

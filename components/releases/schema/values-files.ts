@@ -3,6 +3,7 @@ import type { Fault, Path } from "../../../inventory/fault";
 import { helmYaml } from "../../../inventory/helm-yaml";
 import { isMapping } from "../../../inventory/is-mapping";
 import { shown } from "../../../inventory/one-line";
+import { withSiteDomain } from "../../../inventory/site-domain";
 import {
   locate,
   type Position,
@@ -23,10 +24,20 @@ export function mergedValues(under: unknown, over: unknown): unknown {
 }
 
 /**
- * Merges each release's `valuesFiles` into its `values`. A fault in one of these values is then reported at its line in the file.
+ * Completes the releases with their values files and the site's domain.
  * @param textAt reads a file of the project; undefined if it cannot
  */
-export function withValuesFiles(
+export function withReleaseValues(
+  written: Source,
+  textAt: (path: string) => string | undefined,
+): { source: Source; faults: Fault[] } {
+  const merged = withValuesFiles(written, textAt);
+  const { source, faults } = withSiteDomain(merged.source);
+  return { source, faults: [...merged.faults, ...faults] };
+}
+
+/** Merges each release's `valuesFiles` into its `values`. A fault in one of these values is then reported at its line in the file. */
+function withValuesFiles(
   source: Source,
   textAt: (path: string) => string | undefined,
 ): { source: Source; faults: Fault[] } {

@@ -1,6 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import { isMapping } from "../../../inventory/is-mapping";
 import type { Site } from "../../../inventory/site";
+import { suggest } from "../../../inventory/suggest";
 import type { ComponentFault } from "../../refuse";
 import { passwordSetting } from "../../registries/schema";
 import { lastingSecretAdvice, type Secrets } from "../../secrets";
@@ -39,6 +40,27 @@ export function secretValueFaults(
     faults.set(setting, { path: `releases.${name.replace(".", ".secrets.")}`, reason });
   }
   return [...faults.values()];
+}
+
+/** One for each value that the program passes, and that is no `given` secret of a release. @param values by full name */
+export function programSecretFaults(
+  { releases }: Site,
+  values: Readonly<Record<string, unknown>>,
+): ComponentFault[] {
+  const given = [...secretSettings(releases)].flatMap(([name, setting]) =>
+    name === setting ? name : [],
+  );
+  return Object.entries(values).flatMap(([name, value]) => {
+    const path = `the secret ${name} of datacentre({ secrets })`;
+    if (value === undefined)
+      return { path, reason: "is undefined; pass a string or an output, or leave it out" };
+    if (given.includes(name)) return [];
+    const advice = suggest(name, given);
+    const reason = advice
+      ? `did you mean ${advice}?`
+      : "name it RELEASE.NAME, and add `NAME: given` to the `secrets` of that release";
+    return { path, reason: `is no \`given\` secret of this stack; ${reason}` };
+  });
 }
 
 /** By full name, for a site without `secretValueFaults`. */

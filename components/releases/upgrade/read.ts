@@ -1,10 +1,9 @@
-import { isUnknown } from "../../../provider/grpc/sentinels";
 import type { Live, Reader } from "../../../provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { isLasting } from "../charts/containers";
 import { skippedHookAdvice } from "../charts/hooks";
 import { describeRestart, usersOfOwnSecret } from "../charts/restarts";
-import { releasedObjects } from "../kinds/release-objects/manifest";
+import { releasedObjects } from "../live/manifest";
 import { inspectChart } from "../live/chart/preview";
 import { missingPaths } from "../live/missing-paths";
 import { unkeptRefusals } from "../live/unkept-data";
@@ -12,7 +11,7 @@ import { replacedPods } from "./changes";
 import { inspect, type ReleaseInspection } from "./inspect";
 import { progressOf, versionsIn } from "./record";
 import { leavesOf, sameVersions, type Versions } from "./versions";
-import type { Records } from "../kinds/release-objects/record";
+import type { Records } from "../live/record";
 import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
 import type { Surveyed } from "../kinds/release-objects/survey";
 import { phaseOf } from "./phase";
@@ -63,9 +62,7 @@ const workloadsOf = ({ manifest, name, namespace }: StoredRelease) =>
     .map(({ metadata }) => metadata.name);
 
 export const changesOwnSecret = (olds: ReleaseObjectsInputs, news: ReleaseObjectsInputs) =>
-  olds.secretsDigest !== undefined &&
-  !isUnknown(news.secretsDigest) &&
-  olds.secretsDigest !== news.secretsDigest;
+  olds.secretsDigest !== undefined && olds.secretsDigest !== news.secretsDigest;
 
 function inspectOwnSecret(newest: StoredRelease): ReleaseInspection {
   const users = usersOfOwnSecret(newest);

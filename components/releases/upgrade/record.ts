@@ -4,7 +4,7 @@ import type { Metadata } from "../../kubernetes/live/api/types";
 import type { Named } from "../../lifecycle/steps";
 import { localDirectory } from "../../volumes/live/local-disk";
 import { claimsOf } from "../charts/objects";
-import { releasedObjects } from "../kinds/release-objects/manifest";
+import { releasedObjects } from "../live/manifest";
 import { heldAnnotation } from "../kinds/release-objects/survey";
 import { type Versions, versionsOf } from "./versions";
 import { type Cluster, itemsAt, upgradeScript } from "./cluster";

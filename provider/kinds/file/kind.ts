@@ -7,6 +7,7 @@ import type { FileInputs } from "./resource";
 export const kind: Kind<FileInputs> = {
   type: "croft:host:File",
   optional: ["deferrable"],
+  survivesRenaming: true,
   onChange: {
     access: "silent",
     deferrable: "silent",

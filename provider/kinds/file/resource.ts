@@ -20,6 +20,8 @@ export interface FileInputs extends FileSpec {
   readonly deferrable?: true;
 }
 
+export const fileDefaults = { owner: "root:root", mode: "0644", sensitive: false, checker: "" };
+
 /** One file, written atomically (temporary file, fsync, rename). Delete removes it. */
 export class File extends KindResource<FileInputs> {
   static readonly type = "croft:host:File";
@@ -29,7 +31,6 @@ export class File extends KindResource<FileInputs> {
       Partial<InputsOf<Pick<FileInputs, "owner" | "mode" | "sensitive" | "checker">>>,
     opts?: pulumi.CustomResourceOptions,
   ) {
-    const defaults = { owner: "root:root", mode: "0644", sensitive: false, checker: "" };
-    super(File.type, name, { ...defaults, ...inputs }, opts);
+    super(File.type, name, { ...fileDefaults, ...inputs }, opts);
   }
 }

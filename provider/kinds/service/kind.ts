@@ -17,6 +17,7 @@ type Action = "restart" | "reload" | "keep";
 export const kind: Kind<ServiceInputs> = {
   type: "croft:host:Service",
   optional: ["deferrable"],
+  survivesRenaming: true,
   onChange: {
     access: "silent",
     deferrable: "silent",

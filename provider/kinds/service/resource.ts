@@ -29,6 +29,17 @@ export interface ServiceInputs {
   readonly deferrable?: true;
 }
 
+export const serviceDefaults = {
+  unitText: "",
+  dropIns: {},
+  enablement: "enabled" as const,
+  active: true,
+  restartOn: {},
+  reloadOn: {},
+  files: {},
+  programs: {},
+};
+
 /**
  * A systemd unit. What it was last started with is recorded on the host (/var/lib/croft/services/). The next preview
  * thus shows a run that was killed between writing a file and restarting the service, and a service that was started
@@ -42,17 +53,7 @@ export class Service extends KindResource<ServiceInputs> {
     inputs: InputsOf<Pick<ServiceInputs, "access" | "unit">> & Partial<InputsOf<ServiceInputs>>,
     opts?: pulumi.CustomResourceOptions,
   ) {
-    const defaults = {
-      unitText: "",
-      dropIns: {},
-      enablement: "enabled" as const,
-      active: true,
-      restartOn: {},
-      reloadOn: {},
-      files: {},
-      programs: {},
-    };
-    super(Service.type, name, { ...defaults, ...inputs }, opts);
+    super(Service.type, name, { ...serviceDefaults, ...inputs }, opts);
   }
 }
 

@@ -37,6 +37,7 @@ test("the switch keeps the project's settings, and a second one changes nothing"
   expect(JSON.parse(at("package.json"))).toEqual({
     ...manifest,
     main: "index.ts",
+    scripts: { test: "tsc && node --test bin/index.test.js" },
     devDependencies: { "@types/node": expect.stringMatching(/^\d+\.\d+\.\d+$/) as string },
   });
   writeFileSync(join(folder, "index.ts"), "// edited\n");

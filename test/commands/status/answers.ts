@@ -133,6 +133,8 @@ export const healthy: Answers = {
   cluster: objects(node("node3")),
   leases: answer({ leases: '{"items":[]}' }),
   evictions: answer({ evictions: "" }),
+  revisions: answer({}),
+  foreignIngresses: answer({ foreign_ingresses: '{"items":[]}' }),
   services: services(),
   api: answer({ ready: "yes" }),
   etcd: answer({ health: '{"health":"true","reason":""}' }),

@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { differingFields } from "../../../components/kubernetes/live/addons/object-differences";
 import { chartMetadata } from "../../../components/releases/charts/metadata";
-import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
+import { releasedObjects } from "../../../components/releases/live/manifest";
 import { descriptionOf } from "../../../components/releases/kinds/release-objects/revision";
 import { imageNodes } from "../../../components/releases/upgrade/plan";
 import { everyArtifact } from "../../support/artifacts";

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { renderContextOf } from "../../../components/releases/artifacts";
-import { releasedObjects } from "../../../components/releases/kinds/release-objects/manifest";
+import { releasedObjects } from "../../../components/releases/live/manifest";
 import { renderContainers } from "../../../components/releases/render";
 import type { Site } from "../../../inventory/site";
 import { everyArtifact } from "../../support/artifacts";

@@ -5,7 +5,7 @@ import { factsOf } from "../../../components/releases/charts/facts";
 import { postRender } from "../../../components/releases/charts/post-render";
 import { unservedWarnings } from "../../../components/releases/charts/unserved";
 import { isForeign } from "../../../components/releases/kinds/chart-volumes/plan";
-import type { Released } from "../../../components/releases/kinds/release-objects/manifest";
+import type { Released } from "../../../components/releases/live/manifest";
 import { chartClaims } from "../../../components/volumes/charts";
 import type { Site } from "../../../inventory/site";
 import { hostKey, siteOf } from "../../support/stacks";

@@ -32,14 +32,15 @@ test.each([
   [{ forwardAuth, from: "internet" }, { login: {} }, "anonymous@file,login@file"],
 ])("with %j, the route %j has the middlewares %s", (web, page, middlewares) => {
   const { pages, authentication } = planWeb(siteWith(web, page))!;
-  expect(renderIngress(pages[0]!, undefined, authentication).metadata.annotations).toEqual(
-    middlewares && {
+  expect(renderIngress(pages[0]!, undefined, authentication).metadata.annotations).toEqual({
+    ...(middlewares && {
       [`${router}.middlewares`]: middlewares,
       // Broken by: a private route on port 80, where every client has the balancer's address.
       [`${router}.entrypoints`]: "https",
       [`${router}.priority`]: "1000000000000044",
-    },
-  );
+    }),
+    ...(!middlewares?.includes("home@file") && { "croft.internal/from": "internet" }),
+  });
 });
 
 test("exempt paths lose only the login, and rank just above their route", () => {

@@ -34,7 +34,7 @@ const recorded = (...args: Parameters<typeof siteOf>) =>
 /** The inputs of the routes' and the certificates' resources, by type and name. */
 async function inputsOf(...args: Parameters<typeof siteOf>) {
   const { resources } = await recorded(...args);
-  const own = resources.filter(({ parent }) => parent.startsWith("croft:web:"));
+  const own = resources.filter(({ parent }) => /^croft:web:(?!IngressPrivacy)/.test(parent));
   return Object.fromEntries(own.map(({ type, name, inputs }) => [`${type} ${name}`, inputs]));
 }
 
@@ -106,6 +106,7 @@ test("a path matches whole segments, and ranks above shorter ones", () => {
     name: expect.stringMatching(/^shop\.read\.[0-9a-f]{8}-page$/),
     namespace: "shop",
     annotations: {
+      "croft.internal/from": "internet",
       "traefik.ingress.kubernetes.io/router.entrypoints": "https",
       // The route of "/" has 43.
       "traefik.ingress.kubernetes.io/router.priority": "50",

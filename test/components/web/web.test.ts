@@ -125,7 +125,11 @@ test("an upload may take hours", () =>
 
 test("the Ingress of a web app", () =>
   expect(renderIngress(page, "wiki-page")).toEqual({
-    metadata: { name: "wiki-page", namespace: "notes" },
+    metadata: {
+      name: "wiki-page",
+      namespace: "notes",
+      annotations: { "croft.internal/from": "internet" },
+    },
     spec: {
       ingressClassName: "croft-web",
       rules: [

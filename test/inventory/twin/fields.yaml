@@ -71,6 +71,7 @@ freeText:
 noOutsideAddress:
   - site
   - defaults
+  - include
   - firewall
   - classes.*.architecture
   - classes.*.roles

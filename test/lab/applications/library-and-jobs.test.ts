@@ -248,10 +248,7 @@ test("the example of a Kubernetes object runs, and its unit test passes", async 
   expect(await kubectl("get configmap settings -o jsonpath={.data.site}")).toBe(stack);
   expect(await site.output("prometheus")).toBe("http://10.66.0.11:9090/");
 
-  writeFileSync(
-    "index.test.ts",
-    exampleOf("A unit test").replace("setAllConfig({", '$& "croft:wiki.token": "test",'),
-  );
+  writeFileSync("index.test.ts", exampleOf("A unit test"));
   LabSite.declare("home", inventory({ more: { site: "home" } }));
   expect(await must("npx tsc && node --test --test-reporter=tap bin/index.test.js")).toContain(
     "# pass 1",

@@ -185,6 +185,11 @@ export const inputsWithoutDrift: Readonly<Record<string, Readonly<Record<string,
       "what the pods have last started on; the live Secret is in the row of its own release",
     takenOverAs: "only the state has it",
   },
+  "croft:web:ForeignIngresses": {
+    kubeconfig: api,
+    publicCharts: "follows from the inventory; the policy is in the row of its Addon",
+    own: "follows from the inventory",
+  },
   "croft:releases:ReleaseCrds": {
     release: identity,
     kubeconfig: api,

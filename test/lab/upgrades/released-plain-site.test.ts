@@ -158,6 +158,15 @@ test("each step of the changelog is asked for before anything changes", async ()
   edit({ "volumes.localCharts": false });
 });
 
+test("an Ingress from kubectl, which 0.5.0 has served to everybody, has to choose", async () => {
+  await kubectl(
+    "-n queue create ingress own --class croft-web --rule 'own.home.internal/*=queue:5672'",
+  );
+  const output = await refusal();
+  expect(output).toContain("the Ingress queue/own is open to everybody, and does not say so");
+  await kubectl(/`npx croft kubectl -- ([^`]*)`/.exec(output)![1]!);
+});
+
 test("a client that the new policies would cut off is named, although no setting shows it", async () => {
   await kubectl(
     "-n worker exec deployment/worker -- bash -c 'exec 3<>/dev/tcp/queue.queue/5672; sleep 3600 >/dev/null 2>&1 & echo $! >/tmp/holder'",

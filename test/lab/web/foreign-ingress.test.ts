@@ -4,6 +4,7 @@ import { parseDocument } from "yaml";
 import { labImage } from "../support/images";
 import { addressIn, inventoryOf, kubernetes } from "../support/own-site";
 import { LabSite } from "../support/site";
+import { statusOf } from "../support/status";
 
 const stack = "ingress";
 const [edge, node] = [addressIn(stack, 11), addressIn(stack, 12)];
@@ -103,5 +104,45 @@ test("`from` holds too, and exempt paths and open routes below stay open", async
   await expect.poll(() => statuses("cloud"), patiently).toBe("401 200 401");
   await expect.poll(() => statuses("photos"), patiently).toBe("403 200 403");
   expect(await statuses("photos", "", node)).toBe("200 200 200");
+  expect(await site.preview()).toEqual([]);
+});
+
+const createIngress = (name: string) =>
+  kubectl(
+    `-n cloud create ingress ${name} --class croft-web --rule '${name}.apps.test/*=cloud:8080'`,
+  );
+
+/** Runs a command that a text names. @param index of that command among all */
+const follow = (text: string, index: number) =>
+  kubectl([...text.matchAll(/`npx croft kubectl -- ([^`]*)`/g)][index]![1]!);
+
+test("an Ingress from kubectl is private, and `status` says how to open it", async () => {
+  await createIngress("diary");
+  await expect.poll(() => statuses("diary", "", node), patiently).toBe("200 200 200");
+  expect(await statuses("diary")).toBe("403 403 403");
+  const note = (await statusOf(site)).notes.find(
+    ({ subject }) => subject === "ingress cloud/diary",
+  )!;
+  expect(note.problem).toBe("serves diary.apps.test outside the inventory, and is private");
+  await follow(note.advice, 0);
+  await expect.poll(() => statuses("diary"), patiently).toBe("200 200 200");
+  expect(await site.preview()).toEqual([]);
+});
+
+test("an Ingress that was made while the policy was missing is a problem in `status`, and the policy is drift", async () => {
+  await kubectl("delete mutatingadmissionpolicybinding croft-private-ingresses");
+  const tried = () =>
+    kubectl(
+      "-n cloud create ingress trial --class croft-web --default-backend cloud:8080 --dry-run=server -o json",
+    );
+  await expect.poll(tried, patiently).not.toContain("private@file");
+  await createIngress("older");
+  await expect.poll(() => statuses("older"), patiently).toBe("200 200 200");
+  const { attention } = await statusOf(site);
+  const problem = attention.find(({ subject }) => subject === "ingress cloud/older")!;
+  expect(problem.problem).toContain("is open to everybody, and does not say so");
+  await follow(problem.advice, 0);
+  await expect.poll(() => statuses("older"), patiently).toBe("403 403 403");
+  await site.up();
   expect(await site.preview()).toEqual([]);
 });

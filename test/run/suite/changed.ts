@@ -100,7 +100,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "components/web": `web/acme web/routes-and-clients web/web web/wildcard-certificate web/access web/ways-in
     web/foreign-ingress network/isolation`,
   devices: `setup/maas ${power}`,
-  inventory: "twin/isolation setup/first-up setup/first-site",
+  inventory: "twin/isolation setup/first-up setup/first-site setup/shared-stacks",
   lab: "twin/twin twin/isolation setup/first-up setup/pi",
   "lab/machine": `kernel/arm64 kernel/arm64-control-plane kernel/only-host kernel/worker
     kernel/workstation`,
@@ -111,7 +111,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     preview/interruptions preview/killed-engine hosts/lockout hosts/transient-units
     upgrades/released-versions`,
   "provider/ownership": `setup/plain-pulumi ${recovery} upgrades/released-versions`,
-  sdk: "applications/library-and-jobs",
+  sdk: "applications/library-and-jobs setup/shared-stacks",
   stacks: `setup/first-up setup/pi setup/optiplex setup/trio setup/towers setup/maas-example
     applications/examples`,
   "test/kernel/support": "kernel/worker",

@@ -14,7 +14,7 @@ import { pullTimeoutSeconds } from "../../install/slow-images";
 import { withApi } from "../../live/with-api";
 import { upCommand } from "../../upgrade/inputs";
 import { getFrom, isHelmRunning } from "../../../kubernetes/live/api/helm-records";
-import type { Released } from "../release-objects/manifest";
+import type { Released } from "../../live/manifest";
 import { Outlook } from "./outlook";
 import type { ReleaseCheckInputs } from "./resource";
 import { advanceRollout, type Rollout } from "./rollout";

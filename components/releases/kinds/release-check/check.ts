@@ -10,7 +10,7 @@ import { rollbackAdvice } from "../../upgrade/inputs";
 import { readRecord } from "../../upgrade/record";
 import type { NewPods } from "../../upgrade/web-apps";
 import { repeatsDeployed } from "../../../migrations/release-check";
-import { newestRevision } from "../release-objects/record";
+import { newestRevision } from "../../live/record";
 import { awaitReady, NotReadyError } from "./await-ready";
 import { hasPassed, markPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";

@@ -3,7 +3,7 @@ import { type Get, getFrom, type StoredRelease } from "../../../kubernetes/live/
 import { isReady, type Pod, shouldRun } from "../../../kubernetes/live/pods/pod";
 import { at, isCustomResource } from "../../charts/objects";
 import { itemsAt } from "../../upgrade/cluster";
-import { type Released, releasedObjects } from "../release-objects/manifest";
+import { type Released, releasedObjects } from "../../live/manifest";
 import { awaitedKinds, type Share, type Workload } from "./workloads";
 
 /** The state of a release's workloads. */

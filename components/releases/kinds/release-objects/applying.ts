@@ -1,6 +1,6 @@
 import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
 import { type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
-import type { Released } from "./manifest";
+import type { Released } from "../../live/manifest";
 
 /**
  * Helm's own name. Helm 3 patches what its manifests changed, whoever owns the fields. Helm 4 uses server-side apply

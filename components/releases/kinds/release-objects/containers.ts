@@ -9,7 +9,7 @@ import { type Fields, fieldsOf } from "../../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { ownChartName } from "../../upgrade/versions";
 import { type Applied, applyReleased, replaceObject, type Way } from "./applying";
-import { type Released, releasedObjects } from "./manifest";
+import { type Released, releasedObjects } from "../../live/manifest";
 import { Resources } from "./resources";
 
 /** Whether an object is a workload of a release from images. */

@@ -23,11 +23,17 @@ import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
 import { resetContainers } from "./containers";
 import { describeRelease } from "./describe";
-import { ManifestError } from "./manifest";
+import { ManifestError } from "../../live/manifest";
 import { awaitNamespace } from "./namespace";
 import { noteAvailability, outageWarning, refuseSkippedEdit } from "./outage";
 import { find, type Found, readRelease, readWithRetries } from "./read";
-import { lastDeployed, markFailed, newestRevision, supersedeBy, wasApplied } from "./record";
+import {
+  lastDeployed,
+  markFailed,
+  newestRevision,
+  supersedeBy,
+  wasApplied,
+} from "../../live/record";
 import { repair } from "./repair";
 import type { ReleaseObjectsInputs } from "./resource";
 import { addedValues, descriptionOf, insteadOf } from "./revision";

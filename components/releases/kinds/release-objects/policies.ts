@@ -1,6 +1,6 @@
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { enforcer } from "../../../kubernetes/policy-enforcer";
-import type { Released } from "./manifest";
+import type { Released } from "../../live/manifest";
 
 /** The API accepts a NetworkPolicy whether or not anything enforces it, so nothing else warns the owner. */
 export async function policyWarnings(

@@ -1,6 +1,6 @@
 import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { without } from "../../../kubernetes/live/api/fields";
-import type { Released } from "./manifest";
+import type { Released } from "../../live/manifest";
 
 interface Discovered {
   readonly resources: readonly {

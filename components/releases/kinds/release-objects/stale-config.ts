@@ -2,7 +2,7 @@ import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import type { Fields } from "../../../kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
 import { isConfiguration, refersTo } from "../../charts/restarts";
-import type { Released } from "./manifest";
+import type { Released } from "../../live/manifest";
 import { replaceablePods } from "./outlived";
 
 /** The names of the pods that have started on the edited data of a ConfigMap or Secret, and would keep them after its repair. */

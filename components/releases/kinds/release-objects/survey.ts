@@ -6,7 +6,7 @@ import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import { at, isDeclaredStopped } from "../../charts/objects";
 import { applyReleased, isWebhookDown, quotable } from "./applying";
 import { applyWithContainers, ownsContainers, withoutAddedValues } from "./containers";
-import { type Released, releasedObjects } from "./manifest";
+import { type Released, releasedObjects } from "../../live/manifest";
 import { outlivedPods } from "./outlived";
 import { type Place, Resources, within } from "./resources";
 import { podsOnEdit } from "./stale-config";

@@ -7,7 +7,7 @@ import {
   type Pod,
   troubleOf,
 } from "../../../kubernetes/live/pods/pod";
-import { type Released, releasedObjects } from "./manifest";
+import { type Released, releasedObjects } from "../../live/manifest";
 
 /**
  * Pods of a release that are not ready, and why: "pod visits-5f4b78d47c-bnjx4: web is waiting, ErrImagePull: not found".

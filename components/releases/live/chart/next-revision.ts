@@ -7,8 +7,8 @@ import { type ObjectChange, objectChanges } from "../../charts/changes";
 import { isController } from "../../charts/containers";
 import { at, hookEventsOf, listAt } from "../../charts/objects";
 import { staleWorkloads, withNewTemplate } from "../../charts/restarts";
-import { type Released, releasedObjects } from "../../kinds/release-objects/manifest";
-import { lastDeployed, wasApplied } from "../../kinds/release-objects/record";
+import { type Released, releasedObjects } from "../manifest";
+import { lastDeployed, wasApplied } from "../record";
 import { type Place, Resources, within } from "../../kinds/release-objects/resources";
 import { type DeclaredChart, type NextRevision, renderNext } from "./render";
 

@@ -23,7 +23,7 @@ import { hasEdits } from "../../charts/post-render";
 import { describeRestart } from "../../charts/restarts";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
-import type { Released } from "../../kinds/release-objects/manifest";
+import type { Released } from "../manifest";
 import { getFrom } from "../../../kubernetes/live/api/helm-records";
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
 import { Resources, within } from "../../kinds/release-objects/resources";

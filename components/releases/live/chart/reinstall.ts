@@ -3,7 +3,7 @@ import type { KubernetesApi } from "../../../kubernetes/live/api/api";
 import { helmBinary, missingHelm } from "../../charts/helm";
 import { nameOf } from "../../charts/objects";
 import { createReleased, quotable } from "../../kinds/release-objects/applying";
-import type { Released } from "../../kinds/release-objects/manifest";
+import type { Released } from "../manifest";
 import { type DeclaredChart, renderNext } from "./render";
 import { isAmong, onlyGenerated, readKept, secretPath, withKept } from "./secrets";
 

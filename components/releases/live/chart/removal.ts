@@ -12,8 +12,8 @@ import type { Named } from "../../../lifecycle/steps";
 import { nameOf } from "../../charts/objects";
 import { diagnosePods, hasFailed, latestPodsOf, renderDiagnoses } from "../../diagnosis/diagnose";
 import type { ReleaseCheckInputs } from "../../kinds/release-check/resource";
-import { type Released, releasedObjects } from "../../kinds/release-objects/manifest";
-import { newestRevision } from "../../kinds/release-objects/record";
+import { type Released, releasedObjects } from "../manifest";
+import { newestRevision } from "../record";
 import { Resources } from "../../kinds/release-objects/resources";
 import { withApi } from "../with-api";
 

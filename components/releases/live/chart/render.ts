@@ -17,7 +17,7 @@ import { hookEventsOf } from "../../charts/objects";
 import type { ChartPlan } from "../../charts/plan";
 import { postRender } from "../../charts/post-render";
 import { quotableLines } from "../../diagnosis/logs";
-import { type Released, releasedObjects } from "../../kinds/release-objects/manifest";
+import { type Released, releasedObjects } from "../manifest";
 import type { Values } from "../../render/values";
 
 export interface ChartInputs extends ChartPlan {

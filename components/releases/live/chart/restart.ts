@@ -14,7 +14,7 @@ import type { Named } from "../../../lifecycle/steps";
 import { at } from "../../charts/objects";
 import { usersOfOwnSecret } from "../../charts/restarts";
 import { markUnchecked } from "../../kinds/release-check/passed";
-import type { Released } from "../../kinds/release-objects/manifest";
+import type { Released } from "../manifest";
 import { type LiveWorkload, liveWorkloads } from "./next-revision";
 
 const annotation = "croft.internal/configured";

@@ -11,7 +11,7 @@ import type { Get } from "../../../kubernetes/live/api/helm-records";
 import type { Named } from "../../../lifecycle/steps";
 import type { GeneratedKeys } from "../../charts/rendering";
 import { secretDataOf } from "../../charts/objects";
-import { type Released, releasedObjects } from "../../kinds/release-objects/manifest";
+import { type Released, releasedObjects } from "../manifest";
 
 const script = shellScripts(__dirname, "secrets.sh");
 

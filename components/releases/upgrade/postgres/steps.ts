@@ -3,7 +3,7 @@ import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
 import type { Operation } from "../../../lifecycle/operation";
 import type { Named } from "../../../lifecycle/steps";
 import { folderConstants } from "../../../volumes/live/folders";
-import { lastDeployed } from "../../kinds/release-objects/record";
+import { lastDeployed } from "../../live/record";
 import type { Declared } from "../inspect";
 import type { Cluster } from "../cluster";
 import { type Progress, versionsIn } from "../record";

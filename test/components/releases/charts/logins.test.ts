@@ -8,7 +8,7 @@ import {
   renderingFaults,
   renderingWarnings,
 } from "../../../../components/releases/charts/validate";
-import type { Released } from "../../../../components/releases/kinds/release-objects/manifest";
+import type { Released } from "../../../../components/releases/live/manifest";
 import { siteWith } from "./rendered-site";
 
 const sources = { catalogue: [], lock: [] };
@@ -72,10 +72,12 @@ test("a public host is listed with its login", () =>
     exposure: { [`https://${second}/`]: { login: true } },
   }));
 
-test("a hook is refused beside a login, and counts as public otherwise", () => {
+test("a hook is refused beside a login, and is public only if it says so", () => {
   const hook = ingress(second, to("wiki"), { "helm.sh/hook": "post-install" });
   expect(examined(hook).faults).toContain("cannot add to a Helm hook");
-  expect(examined(hook, {})).toMatchObject({
+  expect(examined(hook, {}).exposure).toEqual({});
+  const annotations = { "helm.sh/hook": "post-install", "croft.internal/from": "internet" };
+  expect(examined(ingress(second, to("wiki"), annotations), {})).toMatchObject({
     faults: "",
     exposure: { [`https://${second}/`]: { login: false } },
   });

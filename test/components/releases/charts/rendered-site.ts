@@ -1,5 +1,5 @@
 import { factsOf } from "../../../../components/releases/charts/facts";
-import type { Released } from "../../../../components/releases/kinds/release-objects/manifest";
+import type { Released } from "../../../../components/releases/live/manifest";
 import type { Site } from "../../../../inventory/site";
 import { chartInventory } from "../../../support/charts";
 import { siteOf } from "../../../support/stacks";

@@ -6,7 +6,7 @@ import { allowsDefinitions } from "../../../../components/releases/charts/kinds"
 import { isCustomResource } from "../../../../components/releases/charts/objects";
 import { postRender } from "../../../../components/releases/charts/post-render";
 import { staleWorkloads } from "../../../../components/releases/charts/restarts";
-import type { Released } from "../../../../components/releases/kinds/release-objects/manifest";
+import type { Released } from "../../../../components/releases/live/manifest";
 import { deployment } from "../../../support/charts";
 
 const object = (kind: string, fields: object = {}, apiVersion = "v1") =>

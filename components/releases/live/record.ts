@@ -1,5 +1,5 @@
 import { gzipSync } from "node:zlib";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import {
   type Get,
   getFrom,
@@ -9,8 +9,8 @@ import {
   type Revision,
   storedRelease,
   type StoredRelease,
-} from "../../../kubernetes/live/api/helm-records";
-import type { Named } from "../../../lifecycle/steps";
+} from "../../kubernetes/live/api/helm-records";
+import type { Named } from "../../lifecycle/steps";
 
 /** What Helm has recorded about a release. */
 export interface Records {
