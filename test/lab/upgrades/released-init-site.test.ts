@@ -4,11 +4,14 @@
  */
 import { rmSync } from "node:fs";
 import { createRequire } from "node:module";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type * as initFiles from "../../../commands/init/files";
+import { chartYaml, deployment, writeFolder } from "../../support/charts";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { connections } from "../support/connections";
+import { labImage } from "../support/images";
 import { declareInitSite } from "../support/init-site";
 import { addressIn } from "../support/own-site";
 import { forwardAuth, patiently, serving } from "../support/policy-site";
@@ -36,6 +39,21 @@ const broken = {
   page: { name: "broken", port: 8080 },
 };
 
+const chart = "charts/restless";
+
+/** Any upgrade by Helm restarts its pod. */
+function writeChart(folder: string): void {
+  const image = labImage("flannel");
+  const pod = {
+    hostname: "x{{ randAlphaNum 8 | lower }}",
+    containers: [{ name: "app", image, command: ["sleep", "infinity"] }],
+  };
+  writeFolder(join(folder, chart), {
+    ...chartYaml("restless"),
+    "templates/all.yaml": JSON.stringify(deployment("restless", image, {}, pod)),
+  });
+}
+
 function declare(more: object = {}): void {
   const releases = {
     book: guestbook,
@@ -44,6 +62,7 @@ function declare(more: object = {}): void {
     hub: { ...serving("two", 8099), ...withLogin("hub", 8099), network: "host", user: 1000 },
     near: serving("two", 8080),
     far: serving("one", 8080),
+    restless: { chart, namespace: "restless" },
   };
   const edits = {
     "kubernetes.serviceAddresses": [serviceAddress],
@@ -100,8 +119,10 @@ async function expectLogins(): Promise<void> {
 }
 
 beforeAll(async () => {
+  writeChart(".");
   declare();
   project = releasedProject("a988eb91", stack);
+  writeChart(project);
   releasedInit = createRequire(`${project}/`)("./dist/commands/init/files.js") as typeof initFiles;
   declare();
   site = (await LabSite.bare(stack)).in(project, {});
@@ -110,7 +131,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await visitor.leave();
   await LabSite.remove(stack);
-  rmSync(project, { recursive: true });
+  for (const folder of [project, chart]) rmSync(folder, { recursive: true });
 });
 
 test("Croft 0.5.0 leaves ways around a login, lets pods reach monitoring, and accepts a server error", async () => {
@@ -124,8 +145,11 @@ test("Croft 0.5.0 leaves ways around a login, lets pods reach monitoring, and ac
   await expectConnections(["near", "far"], { ...monitoring, ...hub }, "open");
 });
 
-test("it is taken over without an edit, with its rows, and those ways are closed", async () => {
+test("it is taken over without an edit, with its rows and its chart's pod, and those ways are closed", async () => {
+  const untouched = () => site.on("workstation", "kubectl -n restless get pods,secrets -o name");
+  const before = await untouched();
   await takeOver(site, project);
+  expect(await untouched()).toBe(before);
   expect(await rows()).toEqual(["written by 0.5.0"]);
   await expectLogins();
   await expectStatus(0, ...sideDoors);

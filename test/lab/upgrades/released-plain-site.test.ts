@@ -6,7 +6,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { chartYaml, deployment, writeFolder } from "../../support/charts";
+import { chartYaml, writeFolder } from "../../support/charts";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { connections, server } from "../support/connections";
@@ -55,26 +55,11 @@ spec:
       volumes: [{ name: data, persistentVolumeClaim: { claimName: shop } }]
 `;
 
-/** Any upgrade by Helm restarts it. */
-const restless = deployment(
-  "restless",
-  labImage("flannel"),
-  {},
-  {
-    hostname: "x{{ randAlphaNum 8 | lower }}",
-    containers: [{ name: "app", image: labImage("flannel"), command: ["sleep", "infinity"] }],
-  },
-);
-
 function writeChart(folder: string): void {
   writeFolder(join(folder, chart), {
     ...chartYaml("shop"),
     "values.yaml": { server, type: "NodePort", status: 200 },
     "templates/all.yaml": template,
-  });
-  writeFolder(join(folder, ".croft/restless"), {
-    ...chartYaml("restless"),
-    "templates/all.yaml": JSON.stringify(restless),
   });
 }
 
@@ -91,7 +76,6 @@ const inventory = parseDocument(
         portal: { ...serving("one", 8080), environment: { STATUS: "401" } },
         queue: serving("one", 5672),
         worker: serving("one", 8080),
-        restless: { chart: ".croft/restless", namespace: "restless" },
         shop: { chart, page: { name: "shop", service: "shop", port: 8080, login: {} } },
       },
     },
@@ -179,12 +163,9 @@ test("a client that the new policies would cut off is named, although no setting
   await kubectl("-n worker exec deployment/worker -- bash -c 'kill $(cat /tmp/holder)'");
 });
 
-test("it is then taken over with its rows and its files, one chart is isolated where it is, and Helm leaves the other alone", async () => {
-  const untouched = () => kubectl("-n restless get pods,secrets -o name");
-  const before = await untouched();
+test("it is then taken over with its rows and its files, and the chart is isolated where it is", async () => {
   expectNothingLost(await site.preview());
   await site.up();
-  expect(await untouched()).toBe(before);
   expect([await rows(), await orders(), await nodePort()]).toEqual([
     ["written by 0.5.0"],
     "first\n",

@@ -82,8 +82,10 @@ test("a private app outside the cluster is closed to the rented server's neighbo
   expect(await statuses("nas", "", node)).toBe("502 502 502");
 });
 
-test("an open route leaves a longer path to the chart", async () =>
-  expect(await statuses("open")).toBe("502 200 502"));
+test("an open route leaves a longer path to the chart, whose Ingress is private", async () => {
+  expect(await statuses("open")).toBe("502 403 502");
+  expect(await statuses("open", me, node)).toBe("502 200 502");
+});
 
 test("while Croft's route is disabled or missing, the chart's does not take over", async () => {
   const middlewares = "traefik.ingress.kubernetes.io/router.middlewares";
