@@ -33,6 +33,14 @@ const ipv6 = {
   "net.ipv6.conf.default.disable_ipv6": "0",
 } as const;
 
+/**
+ * A wired profile that matches every interface, as Raspberry Pi Imager can leave one, would otherwise go to a pod instead of the real port.
+ * @see NetworkManager.conf(5), "keyfile section"
+ */
+const unmanagedInterfaces = `[keyfile]
+unmanaged-devices+=interface-name:veth*;interface-name:cni0;interface-name:flannel*
+`;
+
 export const prepareKubernetes: PreparationOf = (site, host) =>
   isNode(host)
     ? {
@@ -49,6 +57,7 @@ export const prepareKubernetes: PreparationOf = (site, host) =>
         ],
         modules: ["br_netfilter", "overlay"],
         parameters: parametersOf(site),
+        files: { "/etc/NetworkManager/conf.d/zz-croft-pods.conf": unmanagedInterfaces },
       }
     : {};
 

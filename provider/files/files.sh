@@ -48,6 +48,10 @@ write_file() {
   sync "$candidate"
   replace "$path"
   sync "$dir"
+  # Only some hosts run it, so no Service stands for it.
+  if [ "$dir" = /etc/NetworkManager/conf.d ] && systemctl -q is-active NetworkManager; then
+    systemctl reload NetworkManager
+  fi
 }
 
 remove_file() {

@@ -12,3 +12,15 @@ test("swap that comes back by a service of its own shows", async () => {
   const live = await kind.read(host, { access, areas: [], units: [] });
   expect(live?.inputs.units).toEqual(["zram-config.service"]);
 });
+
+test.each([
+  ["generated", ["rpi-zram-writeback.timer"]],
+  ["masked", []],
+  ["not-found", []],
+])("rpi-swap's timer shows unless it is masked or missing: %s", async (state, units) => {
+  const host = new StandInHost({
+    systemctl: `case $2 in swap.target) echo masked ;; rpi-zram-writeback.timer) echo ${state} ;; esac`,
+  });
+  const live = await kind.read(host, { access, areas: [], units: [] });
+  expect(live?.inputs.units).toEqual(units);
+});

@@ -5,7 +5,7 @@ export interface SwapInputs {
   readonly access: HostAccess;
   /** Swap areas in use, as /proc/swaps names them. Always declared empty. */
   readonly areas: readonly string[];
-  /** Units that would bring swap back at boot. Always declared empty. */
+  /** Units that would bring swap back, at boot or later. Always declared empty. */
   readonly units: readonly string[];
 }
 
