@@ -23,8 +23,8 @@ const allowed = {
   components: site,
   "commands/subcommands": ["commands", "lab/main"],
   "commands/cli-reference": ["commands/subcommands", "commands/secret/names"],
-  // It has the host keys of a new site confirmed.
-  "commands/init": [...site, "commands/*$", "commands/trust"],
+  // It has host keys confirmed, and creates the stack of an inventory that exists.
+  "commands/init": [...site, "commands/*$", "commands/(trust|up)"],
   // It restores a release's volumes, and writes its versions.
   "commands/rollback": [...site, "commands/*$", "commands/(engine|restore|update)"],
   // It reports on the backup of the state after each run.
@@ -73,6 +73,7 @@ const layers = [
     "outputs",
     "secrets",
     "plugin-descriptions",
+    "plugin-versions",
   ],
   ...[
     "maas",

@@ -12,10 +12,11 @@ import {
   parseMachine,
   type SwitchArgs,
 } from "./arguments";
+import { prepareInventory } from "./existing";
 import { kubernetesWarning } from "./proposal";
 import { setUp } from "./set-up";
 import { switchToTypeScript } from "./typescript";
-import { writeSite } from "./write";
+import { completeProject, hasInventory, writeSite } from "./write";
 
 /** The attributes that can follow a machine's address. */
 const attributes = `  ${roles.join(", ")}
@@ -24,11 +25,15 @@ const attributes = `  ${roles.join(", ")}
   /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
 
 const usage = `${command("init", `NAME [${form}]... [--ceph yes|no] [--virtual-ip ADDRESS] [--backups DESTINATION] [--alerts RECEIVER] [--domain DOMAIN --dns-provider PROVIDER] [--yes] [--typescript]`)}
+${command("init", "NAME [--yes] [--typescript]")}
 ${command("init", "--typescript")}
 
 Creates a site in this folder, with DNS, HTTPS, volumes and backups, and overwrites nothing. NAME is the name of the site
 and of its stack. Write each machine as you would for \`ssh\`; ADDRESS may be an alias from ~/.ssh/config. It inspects
 the machines, shows the roles that fit them, lists what they lack, such as your key or sudo without a password, and asks before it changes them.
+
+If stacks/NAME.yaml exists, such as an example with your addresses, name no machine. \`init\` prepares its hosts in the same way, and adds
+only their host keys to it. It also creates the stack, the lock file and the secrets, so that \`pulumi up\` can follow.
 
 HOST is the machine's name in the inventory; by default its alias or its hostname. Each ATTRIBUTE is one of these:
 
@@ -68,6 +73,8 @@ async function init(given: InitArgs | SwitchArgs, context: CommandContext): Prom
     );
     return true;
   }
+  if (given.machines.length === 0 && hasInventory(given.site, project))
+    return initExisting(given, context);
   const machines =
     given.machines.length === 0 && ask ? await askForMachines(say, ask) : given.machines;
   if (machines.length === 0)
@@ -76,15 +83,8 @@ async function init(given: InitArgs | SwitchArgs, context: CommandContext): Prom
   const warning = kubernetesWarning(machines);
   if (warning !== undefined) say(warning);
   const inspects =
-    [
-      args.yes,
-      args.backups,
-      args.alerts,
-      args.ceph,
-      args.virtualIp,
-      args.domain,
-      args.dnsProvider,
-    ].some((one) => one !== undefined) ||
+    args.yes === true ||
+    choosesSections(args) ||
     machines.some(({ name }) => name === "") ||
     (ask !== undefined && isYes(await ask(offer)));
   const site = inspects ? await setUp(args, context) : args;
@@ -97,6 +97,29 @@ async function init(given: InitArgs | SwitchArgs, context: CommandContext): Prom
     command("up", stack),
   ];
   say(`Written: ${written.join(", ")}\n\n${["Next:", ...steps].join("\n  ")}`);
+  return true;
+}
+
+const choosesSections = ({ backups, alerts, ceph, virtualIp, domain, dnsProvider }: InitArgs) =>
+  [backups, alerts, ceph, virtualIp, domain, dnsProvider].some((choice) => choice !== undefined);
+
+async function initExisting(args: InitArgs, context: CommandContext): Promise<boolean> {
+  const { site: stack, yes = false } = args;
+  if (choosesSections(args))
+    throw new UsageError(
+      `stacks/${stack}.yaml exists already; write these settings there, and leave out their options`,
+    );
+  const written = completeProject(args, context.project, packageRoot());
+  if (written.length > 0) context.say(`Written: ${written.join(", ")}`);
+  if (!(await prepareInventory(stack, yes, context))) return false;
+  // Loaded only now, since a new site needs none of it.
+  const { prepareWorkstation } = await import("../up/prepare.js");
+  await prepareWorkstation({ stack, options: yes ? ["--yes"] : [] }, context);
+  const steps = [
+    ...(written.includes("package.json") ? ["npm install"] : []),
+    `pulumi up --stack ${stack}    # or ${command("up", `--stack ${stack}`)}`,
+  ];
+  context.say(["\nNext:", ...steps].join("\n  "));
   return true;
 }
 

@@ -80,6 +80,10 @@ module.exports = require("croft");
   };
 }
 
+export const stackFile = (site: string): Files => ({
+  [`Pulumi.${site}.yaml`]: `config:\n  croft:inventory: stacks/${site}.yaml\n`,
+});
+
 /**
  * The files of one site. Unconfirmed host keys are left out.
  * @param schema path of the inventory's schema from `stacks/`, for editors
@@ -94,7 +98,7 @@ export function siteFiles(
 ): Files {
   const hosts = receiver ? withMonitoring(withRoles(machines)) : withRoles(machines);
   return {
-    [`Pulumi.${site}.yaml`]: `config:\n  croft:inventory: stacks/${site}.yaml\n`,
+    ...stackFile(site),
     [`stacks/${site}.yaml`]: renderInventory(site, hosts, schema, complete, receiver, naming),
   };
 }

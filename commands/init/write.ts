@@ -8,9 +8,11 @@ import {
   type AlertChoice,
   type BackupChoice,
   type DomainChoice,
+  type Files,
   type NewHost,
   projectFiles,
   siteFiles,
+  stackFile,
 } from "./files";
 import { refuseOwnProgram, switchToTypeScript } from "./typescript";
 
@@ -39,30 +41,59 @@ export interface NewSite {
 export function filesToWrite(args: NewSite, project: string, croft: string): [string, string][] {
   const { site, machines, typescript, complete } = args;
   const inventory = `stacks/${site}.yaml`;
-  if (existsSync(join(project, inventory)))
+  if (hasInventory(site, project))
     throw new Error(
-      `${inventory} exists already; edit it, or choose another name. For a new or reinstalled machine, see \`${command("host", "--help")}\``,
+      `${inventory} exists already; edit it and run \`${command("init", site)}\`, or choose another name. For a new or reinstalled machine, see \`${command("host", "--help")}\``,
     );
   const schema = existsSync(join(project, "stacks/schema.json"))
     ? "schema.json"
     : "../node_modules/croft/stacks/schema.json";
-  const files = {
-    ...(existsSync(join(project, "Pulumi.yaml"))
-      ? {}
-      : projectFiles(sourceOf(croft), complete !== undefined)),
-    ...siteFiles(site, machines, schema, complete, args.receiver, {
-      virtualIp: args.address,
-      web: args.web,
-    }),
-  };
+  const files = siteFiles(site, machines, schema, complete, args.receiver, {
+    virtualIp: args.address,
+    web: args.web,
+  });
+  const missing = withProjectFiles(files, complete !== undefined, project, croft);
   subjectsOf({ file: inventory, text: files[inventory] ?? "" });
   if (typescript) refuseOwnProgram(project, croft);
-  return Object.entries(files).filter(([path]) => !existsSync(join(project, path)));
+  return missing;
+}
+
+export const hasInventory = (site: string, project: string): boolean =>
+  existsSync(join(project, `stacks/${site}.yaml`));
+
+/** Those of these files, and of a project's, that do not exist yet. */
+function withProjectFiles(
+  files: Files,
+  withBackend: boolean,
+  project: string,
+  croft: string,
+): [string, string][] {
+  const isProject = existsSync(join(project, "Pulumi.yaml"));
+  const all = { ...(isProject ? {} : projectFiles(sourceOf(croft), withBackend)), ...files };
+  return Object.entries(all).filter(([path]) => !existsSync(join(project, path)));
 }
 
 /** Writes them. @returns their paths, relative to the project */
 export function writeSite(args: NewSite, project: string, croft: string): string[] {
-  const missing = filesToWrite(args, project, croft);
+  return write(filesToWrite(args, project, croft), args.typescript, project, croft);
+}
+
+/** Writes what is missing around an inventory that exists. @returns the paths, relative to the project */
+export function completeProject(
+  { site, typescript }: Pick<NewSite, "site" | "typescript">,
+  project: string,
+  croft: string,
+): string[] {
+  if (typescript) refuseOwnProgram(project, croft);
+  return write(withProjectFiles(stackFile(site), true, project, croft), typescript, project, croft);
+}
+
+function write(
+  missing: readonly [path: string, text: string][],
+  typescript: boolean,
+  project: string,
+  croft: string,
+): string[] {
   for (const [path, text] of missing) {
     mkdirSync(dirname(join(project, path)), {
       recursive: true,
@@ -71,7 +102,7 @@ export function writeSite(args: NewSite, project: string, croft: string): string
     writeFileSync(join(project, path), text);
   }
   const written = missing.map(([path]) => path);
-  if (!args.typescript) return written;
+  if (!typescript) return written;
   const all = new Set([...written, ...switchToTypeScript(project, croft)]);
   return [...all].filter((path) => path !== "index.js");
 }

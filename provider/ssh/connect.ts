@@ -3,7 +3,7 @@ import { command } from "../../inventory/suggest";
 import type { HostAccess } from "../access";
 import { trace } from "../trace";
 import type { Credentials } from "./credentials";
-import { UnreachableError } from "./errors";
+import { rootAdvice, UnreachableError } from "./errors";
 import { forward } from "./forward";
 import { fingerprint, parseHostKey, type PinnedKey, signatureAlgorithms } from "./host-key";
 import { APPROVAL_SECONDS, Login } from "./login";
@@ -74,8 +74,9 @@ export async function openConnection(
         );
       } else if (error.level === "client-authentication" || TOO_MANY_KEYS.test(error.message)) {
         if (login.canContinue) return resolve(false);
-        const advice = credentials.advice && `; ${credentials.advice}`;
-        reject(failed(loggingIn, `the host accepts none of our keys${advice}`));
+        const advice = [access.user === "root" && rootAdvice(access.host), credentials.advice];
+        const reason = ["the host accepts none of our keys", ...advice].filter(Boolean).join("; ");
+        reject(failed(loggingIn, reason));
       } else if (error.level === "agent") {
         reject(
           failed(loggingIn, "the SSH agent has not signed; try again, and approve its request"),

@@ -1,3 +1,4 @@
+import { command } from "../../inventory/suggest";
 import type { HostAccess } from "../access";
 import { bracketed } from "../text";
 import type { Ending } from "./exchange";
@@ -88,8 +89,17 @@ export class RemoteError extends Error {
 /** "node1 (root@192.0.2.21:22): connecting: no answer within 10 s" */
 export function describeFailure({ access, step, reason }: Failure): string {
   const { host, user, address, port } = access;
-  return `${host} (${user}@${bracketed(address)}:${port}): ${step}: ${reason}`;
+  // See Apple's TN3179. Without that permission, a machine looks as if it were off.
+  const mayLackPermission = process.platform === "darwin" && reason.includes("EHOSTUNREACH");
+  const advice = mayLackPermission
+    ? '; if the machine is on, allow "Local Network" for your terminal or editor in System Settings, under Privacy & Security'
+    : "";
+  return `${host} (${user}@${bracketed(address)}:${port}): ${step}: ${reason}${advice}`;
 }
+
+/** For a failed login as root, which is the default of `user`. */
+export const rootAdvice = (host: string, stack = "STACK") =>
+  `most systems lock root, so write your own account as hosts.${host}.user, and run \`${command("init", stack)}\` to prepare it`;
 
 /** One resource reports which hosts are unreachable and fails the run. Others on these hosts would only repeat the error. */
 export const unlessReported =

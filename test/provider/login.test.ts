@@ -47,7 +47,7 @@ describe.runIf(has("sshd"))("ways to log in", () => {
     // The agent offers its keys in the order in which they were added: the rejected one comes first.
     add("other");
     expect(await messageOf(whoami(sshd, { SSH_AUTH_SOCK: agent }))).toContain(
-      "logging in as root: the host accepts none of our keys; add yours to the SSH agent with ssh-add, or set CROFT_SSH_KEY",
+      "logging in as root: the host accepts none of our keys; most systems lock root, so write your own account as hosts.twin.user, and run `npx croft init STACK` to prepare it; add yours to the SSH agent with ssh-add, or set CROFT_SSH_KEY",
     );
     add("user");
     expect(await whoami(sshd, { SSH_AUTH_SOCK: agent })).toBe("root");

@@ -68,7 +68,9 @@ test.each(["nas", "127.0.0.*"])(
       () => `Host ${pattern}\nIdentityFile ~/user\nUser nobody\nPort 1\nHostName elsewhere.invalid`,
     );
     expect(await logIn()).toBe("logged in");
-    expect(await logIn({ CROFT_SSH_KEY: at("other") })).toMatch(/accepts none of our keys$/);
+    expect(await logIn({ CROFT_SSH_KEY: at("other") })).toMatch(
+      /accepts none of our keys; (?!.*ssh-add)/,
+    );
   },
 );
 
