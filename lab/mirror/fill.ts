@@ -25,6 +25,7 @@ const architecture: Architecture = "amd64";
 const ofWorker = [
   ...["kubeadm", "kubelet", "kubectl", "containerd", "crictl", "cni-plugins", "flannel-cni"],
   ...["kube-proxy", "coredns", "pause", "flannel", "local-path-provisioner", "visits"],
+  "traefik",
 ];
 
 /** What the only node of a site with `defaults` downloads. */

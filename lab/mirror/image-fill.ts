@@ -12,7 +12,7 @@ import { applicationRecipe } from "./images/applications/recipes";
 import { buildImage, imageKey, imageOrigin } from "./images/build";
 import { buildCephImage, cephRecipe } from "./images/ceph";
 import { imageRecipes } from "./images/recipes";
-import { buildTraefikImage, traefikRecipe } from "./images/traefik";
+import { buildTraefikImage, traefikFromSource, traefikRecipe } from "./images/traefik";
 import { storedDigest, type RegistryWriter } from "./registry";
 
 /** What is recorded about an image: what it was made from, and its line in the lock file. */
@@ -47,7 +47,7 @@ function planImage(row: ArtifactRow, progress: Progress): Plan | undefined {
     };
   }
   const layout = join(cacheFolder(), "mirror", "making");
-  if (row.name === "traefik")
+  if (row.name === "traefik" && row.architecture === "amd64")
     return {
       ...traefikRecipe,
       async withLayout(use) {
@@ -67,7 +67,7 @@ function planImage(row: ArtifactRow, progress: Progress): Plan | undefined {
         rmSync(layout, { recursive: true });
       },
     };
-  const recipe = imageRecipes[row.name];
+  const recipe = row.name === "traefik" ? traefikFromSource : imageRecipes[row.name];
   if (recipe === undefined) return undefined;
   return {
     key: imageKey(recipe, row.version, row.architecture),

@@ -53,9 +53,10 @@ const versioned: Readonly<Record<string, (version: string) => GoBinary>> = {
 };
 
 const list: readonly GoBinary[] = [
+  // The module of the release that users download is not served, so a lab that cannot download it runs this one.
   simple(
     "pulumi",
-    workstationVersions.pulumi,
+    "3.259.0",
     "pulumi",
     "github.com/pulumi/pulumi/pkg/v3",
     "/cmd/pulumi",
@@ -132,6 +133,15 @@ const list: readonly GoBinary[] = [
     "crane",
     "github.com/google/go-containerregistry",
     "/cmd/crane",
+  ),
+  // For arm64, which conda-forge lacks. Later patch releases need a newer Go than the other modules.
+  simple(
+    "traefik",
+    "3.7.16",
+    "traefik",
+    "github.com/traefik/traefik/v3",
+    "/cmd/traefik",
+    "github.com/traefik/traefik/v3/pkg/version.Version",
   ),
   simple("lego", versions.lego, "lego", "github.com/go-acme/lego/v5"),
   ...["controller", "speaker"].map((name) =>

@@ -25,7 +25,8 @@ export async function withSubstitutes(
   go: string,
   env: NodeJS.ProcessEnv,
 ): Promise<void> {
-  for (const file of ["go.mod", "go.sum"]) copyFileSync(join(module, file), join(into, file));
+  for (const file of readdirSync(module).filter((name) => /^go\.(mod|sum)$|\.go$/.test(name)))
+    copyFileSync(join(module, file), join(into, file));
   const files = substitutesOf(module);
   const packages = [...new Set(files.map((file) => dirname(file)))];
   const format =

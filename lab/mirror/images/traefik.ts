@@ -5,6 +5,7 @@ import { type CondaPackage, unpackCondaPackage } from "../../toolchain/conda-for
 import { sha256OfTexts } from "../../toolchain/hash";
 import { stableTar } from "../tar";
 import { searchPath, writeLayout } from "./layout";
+import type { ImageRecipe } from "./recipes";
 import { ensureNetworkRootfs, rootfsArguments } from "./rootfs";
 
 /** conda-forge does not build every patch release, so this may be an earlier one than the image's tag says. */
@@ -18,6 +19,12 @@ export const traefikPackage: CondaPackage = {
 export const traefikRecipe = {
   key: sha256OfTexts(traefikPackage.sha256, ...rootfsArguments("")),
   origin: `made of conda-forge's traefik ${traefikPackage.version} on Debian 12`,
+};
+
+/** conda-forge has no build for arm64, so that one comes from the Go module. */
+export const traefikFromSource: ImageRecipe = {
+  programs: { traefik: "usr/local/bin/traefik" },
+  start: { entrypoint: ["/usr/local/bin/traefik"] },
 };
 
 /**
