@@ -112,7 +112,7 @@ export class PrivateRegistry {
   /** @see helm.sh, "Use OCI-based registries" */
   async pushChart(name: string, version: string, archive: Buffer): Promise<void> {
     const helm = "application/vnd.cncf.helm";
-    const config = await this.pushBlob(name, `${helm}.config.v1+json`, json({ version }));
+    const config = await this.pushBlob(name, `${helm}.config.v1+json`, json({ name, version }));
     const layers = [await this.pushBlob(name, `${helm}.chart.content.v1.tar+gzip`, archive)];
     await this.pushManifest(name, "manifest", { config, layers }, version);
   }

@@ -9,6 +9,7 @@ import { stringify } from "yaml";
 import { type LockRow, parseLock, renderLock } from "../../artifacts/lock";
 import { statedIn, wantedRows } from "../../artifacts/stated";
 import { checkCommand } from "../../commands/check/command";
+import { lockCommand } from "../../commands/lock/command";
 import { outdatedCommand } from "../../commands/outdated/command";
 import type { Command } from "../../commands/run";
 import { updateCommand } from "../../commands/update/command";
@@ -77,8 +78,9 @@ export class VersionsProject {
   readonly outdated = (...line: string[]) => this.run(outdatedCommand, line);
   readonly update = (...line: string[]) => this.run(updateCommand, line);
   readonly check = () => this.run(checkCommand, []);
+  readonly lock = () => this.run(lockCommand, [join(this.folder, "artifacts/lock.yaml")]);
 
-  private async run<Args>(command: Command<Args>, line: string[]) {
+  private async run<Args>(command: Command<Args, boolean | number>, line: string[]) {
     const lines: string[] = [];
     const say = (text: string) => void lines.push(...text.split("\n"));
     try {

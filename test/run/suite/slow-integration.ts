@@ -8,6 +8,7 @@ const releases = [...standIns, "components/releases", "components/lifecycle", "c
 
 /** Each file, with the folders for whose changes `--changed` selects it. */
 export const slowIntegrationTests: Readonly<Record<string, readonly string[]>> = {
+  "artifacts/renovate": ["artifacts", "stacks", "commands/lock"],
   "components/backups/clock": backups,
   "components/backups/copy": restores,
   "components/lifecycle/large-backups": restores,
