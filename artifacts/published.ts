@@ -83,7 +83,9 @@ export class Published {
       return (await chartVersions(source, this.registries)).filter((version) =>
         chartVersionPattern.test(version),
       );
-    const listed = kind === "containerd" ? this.releasesAt(source) : this.registries.tags(source);
+    const listed = source.startsWith("https:")
+      ? this.releasesAt(source)
+      : this.registries.tags(source);
     const tags = (await listed).filter(isTag);
     // The inventory has these two without the "v" of their tags.
     return kind === "containerd" || kind === "ceph"

@@ -28,7 +28,10 @@ export interface Finding extends Versioned {
 const containerdReleases = "https://api.github.com/repos/containerd/containerd/releases";
 
 /** Kubernetes, containerd and Ceph, if the site has them, named after their fields. */
-export function platformOf({ kubernetes, storage }: Site): Subject[] {
+export function platformOf({
+  kubernetes,
+  storage,
+}: Pick<Site, "kubernetes" | "storage">): Subject[] {
   const imageOf = (name: string) =>
     parseImage(catalogue().find((row) => row.name === name)!.source)!.repository;
   const stated = [
