@@ -82,9 +82,9 @@ export const versions: Versions = {
   cniPlugins: "1.8.0",
   flannelCni: "1.6.2-flannel1",
   flannel: "0.26.7",
-  ceph: "20.2.4",
+  ceph: "20.2.6",
   visits: "0.1.1",
-  traefik: "3.7.15",
+  traefik: "3.7.23",
   lego: "5.6.0",
   metallb: "0.16.2",
   metricsServer: "0.8.1",
@@ -100,9 +100,15 @@ export const startPageImage: ImageReference = {
   tag: "1.37.0",
 };
 
+/** Pulumi's plugins that are to be newer than their npm packages. These patch releases reject the compromised CAs of CVE-2026-111943. */
+export const pluginVersions: Readonly<Record<string, string>> = {
+  kubernetes: "4.34.3",
+  tls: "5.6.3",
+};
+
 /** Binaries for the workstation, which never reach a host. */
 export const workstationVersions = {
-  pulumi: "3.259.0",
+  pulumi: "3.284.0",
   /** Last release whose Go module still contains the language host. It works with newer SDKs. */
   pulumiLanguageNodejs: "3.68.0",
   helm: "3.20.2",

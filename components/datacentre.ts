@@ -26,6 +26,7 @@ import type { DatacentreOutputs } from "./outputs";
 import { AppliedRecord } from "./partial-runs/applied-record";
 import { loginFaults } from "./ports/logins";
 import { Ports } from "./ports/ports";
+import { withPinnedPlugin } from "./plugin-versions";
 import { type ComponentFault, refuse } from "./refuse";
 import type { ChartFiles } from "./releases/charts/files";
 import { renderingFaults } from "./releases/charts/validate";
@@ -109,7 +110,7 @@ export class Datacentre extends pulumi.ComponentResource {
       name,
       {},
       pulumi.mergeOptions(opts, {
-        transformations: [record.collect, effects.watch, managed.collect],
+        transformations: [record.collect, effects.watch, managed.collect, withPinnedPlugin],
       }),
     );
     this.managed = managed;

@@ -50,7 +50,7 @@ kubernetes:
   serviceNetwork: 10.96.0.0/16
 
 storage:
-  version: 20.2.4
+  version: 20.2.6
   replicas: 3
   # The pods of a lost node start on the others after three minutes.
   failover: {}

@@ -11,6 +11,7 @@ classes:
   # Two bonded NICs; the only machine that the home network can reach.
   rack:
     architecture: amd64
+    user: me
     roles: [load-balancer]
   # Roles are set on each host, where `npx croft maas --stack maas` writes them from the MaaS tags.
   optiplex:

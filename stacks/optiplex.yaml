@@ -2,8 +2,9 @@
 # Six Dell OptiPlex 9020 Micro as the cluster, and two Lenovo M93 outside it: the load balancer, and the monitoring host,
 # which takes over the virtual IP if that one fails.
 #
-# Before the first preview: put your addresses and disks here, and run `npx croft trust --stack optiplex` to add each
-# machine's public host key. The preview then names the secrets to set.
+# For your machines: write their addresses and disks here, and your account on them in place of `me`. Then run
+#   npx croft init optiplex       # prepares the machines, and adds their host keys
+#   pulumi up --stack optiplex
 # A twin of this site needs none of these: `npx croft lab --stack optiplex`.
 site: optiplex
 defaults: 2027
@@ -11,16 +12,20 @@ defaults: 2027
 classes:
   balancer:
     architecture: amd64
+    user: me
     roles: [load-balancer]
   monitor:
     architecture: amd64
+    user: me
     roles: [monitoring, load-balancer]
   # etcd waits for its disk at every write, so the control planes and Ceph are on different machines.
   control:
     architecture: amd64
+    user: me
     roles: [control-plane, worker]
   store:
     architecture: amd64
+    user: me
     roles: [worker, storage]
 
 hosts:
@@ -86,7 +91,7 @@ kubernetes:
   serviceAddresses: [192.168.10.240-192.168.10.250]
 
 storage:
-  version: 20.2.4
+  version: 20.2.6
   replicas: 3
   # The pods of a lost node start on the others after three minutes.
   failover: {}

@@ -1,8 +1,9 @@
 # yaml-language-server: $schema=schema.json
 # Four Raspberry Pi 4B on one PoE switch: a controller and as many workers as you want. arm64 is experimental.
 #
-# Before the first preview: put your addresses here, and run `npx croft trust --stack pi` to add each machine's public
-# host key. The preview then names the secrets to set.
+# For your machines: write their addresses here, and your account on them in place of `me`. Then run
+#   npx croft init pi       # prepares the machines, and adds their host keys
+#   pulumi up --stack pi
 # A twin of this site needs none of these: `npx croft lab --stack pi`.
 site: pi
 defaults: 2027
@@ -12,14 +13,17 @@ classes:
   # but there are no Kubernetes binaries for it: install the 64-bit edition.
   controller:
     architecture: arm64
+    user: me
     roles: [control-plane]
     packages: [htop]
   worker:
     architecture: arm64
+    user: me
     roles: [worker]
     packages: [htop]
   monitor:
     architecture: arm64
+    user: me
     roles: [worker, monitoring]
     packages: [htop]
 
@@ -92,7 +96,7 @@ releases:
     secrets: { password: generated, root: generated, salt: generated }
     programs:
       drupal:
-        image: docker.io/library/drupal:11.3-apache
+        image: docker.io/library/drupal:11.5-apache
         files:
           /opt/drupal/web/sites/default/settings.php: |
             <?php

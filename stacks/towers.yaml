@@ -2,8 +2,9 @@
 # Two towers full of disks at home, and a small server at a provider. All three are control planes, so that any
 # one may fail. Workloads and data stay at home.
 #
-# Before the first preview: put your addresses and disks here, and run `npx croft trust --stack towers` to add each
-# machine's public host key. The preview then names the secrets to set.
+# For your machines: write their addresses and disks here, and your account on them in place of `me`. Then run
+#   npx croft init towers       # prepares the machines, and adds their host keys
+#   pulumi up --stack towers
 # A twin of this site needs none of these: `npx croft lab --stack towers`.
 site: towers
 defaults: 2027
@@ -11,10 +12,12 @@ defaults: 2027
 classes:
   tower:
     architecture: amd64
+    user: me
     roles: [control-plane, worker, storage]
     labels: { topology.kubernetes.io/zone: home }
   vps:
     architecture: amd64
+    user: me
     # Not a worker: it has only 4 GB of memory. As load balancer it proxies the web apps to the towers, through the mesh.
     roles: [control-plane, load-balancer]
     # From the internet, only SSH, the mesh and the web apps are reachable: not the API, nor any other port.
@@ -80,7 +83,7 @@ kubernetes:
   serviceAddresses: [192.168.20.240-192.168.20.250]
 
 storage:
-  version: 20.2.4
+  version: 20.2.6
   # Two copies, one in each tower: there is no place for a third. The server has a monitor, so either tower may fail.
   replicas: 2
   # The pods of a lost node start on the others after three minutes.

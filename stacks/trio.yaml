@@ -3,8 +3,9 @@
 # server and holds a copy of every Ceph object. There is no spare machine for a load balancer. On each host, the
 # API's name resolves to its own API server first.
 #
-# Before the first preview: put your addresses and disks here, and run `npx croft trust --stack trio` to add each
-# machine's public host key. The preview then names the secrets to set.
+# For your machines: write their addresses and disks here, and your account on them in place of `me`. Then run
+#   npx croft init trio       # prepares the machines, and adds their host keys
+#   pulumi up --stack trio
 # A twin of this site needs none of these: `npx croft lab --stack trio`.
 site: trio
 defaults: 2027
@@ -12,6 +13,7 @@ defaults: 2027
 classes:
   pc:
     architecture: amd64
+    user: me
     roles: [control-plane, worker, storage]
 
 hosts:
@@ -47,7 +49,7 @@ kubernetes:
   serviceNetwork: 10.96.0.0/16
 
 storage:
-  version: 20.2.4
+  version: 20.2.6
   replicas: 3
   # The pods of a lost node start on the others after three minutes.
   failover: {}

@@ -8,6 +8,7 @@ import { layers } from "../components/layers";
 import { uncoveredWarnings } from "../components/lifecycle/data/coverage";
 import { examine } from "../inventory/read";
 import { siteWithoutHostKeys } from "../inventory/without-host-keys";
+import { siteOf, stackDocument } from "./support/stacks";
 
 const pages = [
   "README.md",
@@ -77,3 +78,8 @@ test("the README's example is the site that `init` writes, and `check` has no wa
   const [, release] = /^```yaml\n([^]*?)^```/m.exec(textOf("docs/first-site.md"))!;
   expect(site).toEqual(siteWithoutHostKeys(examined(written + release)));
 });
+
+test.each(["pi", "optiplex", "trio", "towers", "maas"])(
+  "the example %s logs in as an ordinary user, since installers lock root",
+  (name) => expect(siteOf(stackDocument(name)).hosts.map(({ user }) => user)).not.toContain("root"),
+);

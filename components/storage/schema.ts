@@ -12,7 +12,7 @@ import { section } from "../../inventory/sections";
 import { sortedEntries } from "../../inventory/sorted-entries";
 
 export interface Storage {
-  /** Ceph release, "20.2.4". */
+  /** Ceph release, "20.2.6". */
   readonly version: string;
   /** Copies of every object. */
   readonly replicas: number;
@@ -67,7 +67,7 @@ export const defaults = {
 } as const;
 
 /** The example in messages and in the reference. */
-export const exampleVersion = "20.2.4";
+export const exampleVersion = "20.2.6";
 
 /** The filesystem's metadata servers and its client have the same name. @see cephadm, MDSSpec; Ceph, "User Management" */
 const filesystemName = text((value) => {

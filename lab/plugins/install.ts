@@ -3,17 +3,14 @@ import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSy
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { Upstream } from "../../artifacts/upstream";
+import { pluginVersions } from "../../artifacts/versions";
 import { packageRoot } from "../paths";
 import type { Progress } from "../progress";
 import { kubernetesPluginLauncher } from "./original";
 import { packageVersion } from "./package-version";
 
-/** Providers that the Pulumi program uses, and the npm package that determines each plugin's version. */
-const PLUGINS: Readonly<Record<string, string>> = {
-  command: "@pulumi/command",
-  kubernetes: "@pulumi/kubernetes",
-  tls: "@pulumi/tls",
-};
+/** Providers that the Pulumi program uses. */
+const PLUGINS = ["command", "kubernetes", "tls"];
 
 /** Where originals come from. */
 const RELEASE_SITE = "https://get.pulumi.com/";
@@ -35,8 +32,8 @@ export async function ensurePlugins(
   progress: Progress = () => undefined,
 ): Promise<void> {
   const upstream = new Upstream();
-  for (const [name, npmPackage] of Object.entries(PLUGINS)) {
-    const version = packageVersion(npmPackage);
+  const wanted = PLUGINS.flatMap((name) => versionsOf(name).map((version) => ({ name, version })));
+  for (const { name, version } of wanted) {
     const kind = installedKind(pulumiHome, name, version);
     if (kind === "original") {
       continue;
@@ -60,6 +57,12 @@ export async function ensurePlugins(
     installStandIn(pulumiHome, name, version);
   }
 }
+
+/** The engine installs the plugin of each npm package, even if the program asks for another version. */
+export const versionsOf = (plugin: string): string[] => [
+  packageVersion(`@pulumi/${plugin}`),
+  ...(plugin in pluginVersions ? [pluginVersions[plugin]!] : []),
+];
 
 /** Installs a stand-in's launcher where the engine looks for the plugin. */
 export function installStandIn(pulumiHome: string, name: string, version: string): void {

@@ -1,12 +1,12 @@
 /** Pulumi's own Kubernetes plugin, built from its Go module, for tests on a machine that cannot download it. */
 import { join } from "node:path";
+import { pluginVersions } from "../../artifacts/versions";
 import { quote } from "../../provider/shell-file";
 import type { Progress } from "../progress";
 import { withFileLock } from "../toolchain/file-lock";
 import { ensureGoBinary } from "../toolchain/go-build";
 import { type GoBinary, modules } from "../toolchain/go-recipe";
 import { cacheLock } from "../toolchain/toolchain";
-import { packageVersion } from "./package-version";
 
 const provider = "github.com/pulumi/pulumi-kubernetes/provider/v4";
 
@@ -20,8 +20,8 @@ export async function ensureKubernetesPlugin(progress: Progress): Promise<string
     version,
     module: `${modules}/pulumi-kubernetes`,
     packages: [`${provider}/cmd/pulumi-resource-kubernetes`],
-    // The engine warns of a plugin that reports an older version than the SDK has asked for.
-    stamps: { [`${provider}/pkg/version.Version`]: packageVersion("@pulumi/kubernetes") },
+    // The engine warns of a plugin that reports an older version than the program has asked for.
+    stamps: { [`${provider}/pkg/version.Version`]: pluginVersions["kubernetes"]! },
     origin: `${provider}@v${version}`,
   };
   const { folder } = await withFileLock(cacheLock(), () =>

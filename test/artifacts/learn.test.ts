@@ -71,7 +71,7 @@ test("what the stacks' inventories state is wanted besides the pinned versions, 
   expect(found(["kubelet", "containerd", "cephadm", "pause"])).toEqual({
     kubelet: ["1.36.8", "1.36.9"],
     containerd: ["2.2.0", "2.3.8"],
-    cephadm: ["20.2.4", "18.2.9"],
+    cephadm: ["20.2.6", "18.2.9"],
     pause: ["3.10.2"],
   });
   // Broken by: asking upstream for Croft's own example application, which always fails.

@@ -6,8 +6,7 @@ import { promisify } from "node:util";
 import { parse } from "yaml";
 import { croftPlugin, layScratchProject } from "../../lab/engine/scratch-project";
 import { projectRoot } from "../../lab/paths";
-import { installStandIn } from "../../lab/plugins/install";
-import { packageVersion } from "../../lab/plugins/package-version";
+import { installStandIn, versionsOf } from "../../lab/plugins/install";
 import { afterFile } from "./cleanup";
 
 const ROOT = projectRoot();
@@ -182,7 +181,7 @@ export function standInProject(
     quiet: ["same", "refresh"],
   });
   for (const name of ["tls", "command", "kubernetes"]) {
-    installStandIn(project.home, name, packageVersion(`@pulumi/${name}`));
+    for (const version of versionsOf(name)) installStandIn(project.home, name, version);
   }
   return project;
 }

@@ -1,5 +1,5 @@
 import type { StandIn, StandInResource } from "../stand-in";
-import { packageVersion } from "../package-version";
+import { pluginVersions } from "../../../artifacts/versions";
 import { Cluster } from "./cluster";
 import { diffConfig } from "./diff-config";
 import { ObjectResource } from "./objects/object-resource";
@@ -27,7 +27,7 @@ export function kubernetesStandIn(): StandIn {
   };
   return {
     name: "kubernetes",
-    version: packageVersion("@pulumi/kubernetes"),
+    version: pluginVersions["kubernetes"]!,
     checkConfig: (news) => ({ inputs: news, failures: settingsFaults(news) }),
     diffConfig,
     async configure(config) {

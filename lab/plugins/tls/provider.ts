@@ -2,7 +2,7 @@
 import "../../../components/kubernetes/x509-reflect";
 import type { InvokeAnswer, InvokeCall } from "../../../provider/grpc/handlers";
 import type { StandIn, StandInResource } from "../stand-in";
-import { packageVersion } from "../package-version";
+import { pluginVersions } from "../../../artifacts/versions";
 import { CERT_REQUEST } from "./cert-request";
 import { generatedResource } from "./generated";
 import { algorithmOf, parsePrivateKey } from "./keys";
@@ -20,7 +20,7 @@ const RESOURCES: Readonly<Record<string, StandInResource>> = {
 /** All resources of @pulumi/tls and getPublicKey. Not getCertificate, OpenSSH keys as input, or write-only keys. */
 export const TLS: StandIn = {
   name: "tls",
-  version: packageVersion("@pulumi/tls"),
+  version: pluginVersions["tls"]!,
   resource: (type) => RESOURCES[type],
   functions: { "tls:index/getPublicKey:getPublicKey": publicKey },
 };

@@ -59,7 +59,7 @@ node3  10.77.0.13  10.66.0.13  amd64         control-plane, storage, worker
 mesh            WireGuard in 10.66.0.0/24, with laptop
 load balancing  HAProxy on gate
 Kubernetes      v1.36.8 by kubeadm with flannel, 3 control planes, 3 workers
-Ceph            20.2.4 on 3 disks, replication 3, CephFS at /srv/home
+Ceph            20.2.6 on 3 disks, replication 3, CephFS at /srv/home
 volumes         in /srv/home/volumes
 
 release  from                 ports

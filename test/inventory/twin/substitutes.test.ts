@@ -35,7 +35,7 @@ function withUnknownImage(stack: string, release: object): Document {
 }
 
 test("the twin of pi keeps its database, and lists what it replaces", () => {
-  const drupal = "docker.io/library/drupal:11.3-apache";
+  const drupal = "docker.io/library/drupal:11.5-apache";
   const twin = twinOf(stackDocument("pi"), { images: replaced(drupal), grafana, nfsServer: true });
   expect(twin.changed).toEqual([
     "nfs.host",

@@ -22,7 +22,7 @@ import {
 const site = new RecoverySite("shared", ["nuc", "nas", "mini"]);
 const long = { timeout: 3_600_000 };
 const sharedYaml = /```yaml\n([^]*?)```/.exec(readFileSync("docs/stacks.md", "utf8"))![1]!;
-const [oldTag, newTag] = ["1.25.4-rootless", "1.25.5-rootless"];
+const [oldTag, newTag] = ["28.5.0-rootless", "29.0.0-rootless"];
 
 const component = `import type { Release } from "croft/inventory";
 

@@ -58,7 +58,7 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
       network/isolation network/mesh-migration operation/logs-and-metrics preview/killed-releases
       preview/plain-previews storage/data-guards storage/data-rules
       storage/local-volumes twin/isolation upgrades/application-upgrades upgrades/postgres-upgrade
-      upgrades/released-init-site upgrades/released-plain-site
+      upgrades/released-init-site upgrades/released-plain-site upgrades/renovate
       web/access web/foreign-ingress`,
     bare: `applications/compose-migration applications/docker-migration
       applications/parallel-releases applications/slow-images backups/backup-copy
@@ -73,10 +73,10 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
   alone: {
     preloaded: "applications/scratch-files operation/ups",
     bare: `network/mesh-relay recovery/lost-ceph recovery/storage-hosts
-      setup/growth setup/maas-example setup/optiplex setup/pi setup/plain-pulumi setup/towers
-      setup/trio storage/local-and-shared storage/two-storage-hosts
+      setup/growth setup/maas-example setup/optiplex setup/pi setup/pi-machines
+      setup/plain-pulumi setup/towers setup/trio storage/local-and-shared storage/two-storage-hosts
       upgrades/ceph-upgrade upgrades/kubernetes-upgrade upgrades/moving-databases
-      upgrades/released-versions kernel/arm64 kernel/arm64-control-plane
+      upgrades/released-versions kernel/arm64 kernel/arm64-control-plane kernel/arm64-release
       kernel/cephfs-consistency kernel/nas
       kernel/network-policies kernel/nfs kernel/nfs-volumes kernel/only-host kernel/virtual-disk
       kernel/worker kernel/workstation`,

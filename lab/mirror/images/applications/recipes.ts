@@ -44,8 +44,9 @@ function postgres(name: string, major: 17 | 18, extension?: string): Application
   };
 }
 
-const gitea = (version: string): ApplicationRecipe => ({
-  image: `docker.gitea.com/gitea:${version}-rootless`,
+/** @param version that of conda-forge, which has no supported one */
+const gitea = (tag: string, version: string): ApplicationRecipe => ({
+  image: `docker.gitea.com/gitea:${tag}-rootless`,
   packages: ["bash", "git"],
   programs: { "usr/local/bin/docker-entrypoint.sh": "gitea.sh" },
   user: { name: "git", id: 1000, folders: ["var/lib/gitea", "etc/gitea"] },
@@ -129,8 +130,8 @@ export const applicationRecipes = {
     programs: {},
     start: { cmd: ["sh"] },
   },
-  gitea: gitea("1.25.5"),
-  olderGitea: gitea("1.25.4"),
+  gitea: gitea("29.0.0", "1.25.5"),
+  olderGitea: gitea("28.5.0", "1.25.4"),
   // The lab's own, so there is no official one.
   guestbook: {
     image: "croft.internal/guestbook:1.0.0",

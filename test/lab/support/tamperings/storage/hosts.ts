@@ -68,8 +68,10 @@ export const storageHostTamperings: readonly Tampering[] = [
     rows: [row("croft:storage:CephImage", "storage-node2", "digest")],
     alone: "a daemon that starts meanwhile would get that image",
     proof: {
-      command: "podman run --rm quay.io/ceph/ceph:v20.2.4 ceph --version | cut -d' ' -f3",
-      prints: "20.2.4",
+      command:
+        "image=$(podman image ls --format '{{.Repository}}:{{.Tag}}' | grep ceph/ceph) && " +
+        'podman run --rm "$image" ceph --version | grep -cF "ceph version ${image##*:v} "',
+      prints: "1",
     },
   },
   {
