@@ -150,19 +150,20 @@ const within = (path, pattern) =>
 const moduleAt = (file) => relative(import.meta.dirname, file).replace(/\.[jt]s$/, "");
 
 /**
- * A rule for relative imports. `no-restricted-imports` sees no `import()`, and cannot tell which folder "../commands" is.
- * @param faultOf takes the importing and the imported module, and returns what is wrong, if anything
+ * A rule for imports within the project. `no-restricted-imports` sees no `import()`, and cannot tell which folder "../commands" is.
+ * @param faultOf takes the importing module, the imported one and its name as written, and returns what is wrong, if anything
  */
 const importRule = (faultOf) => ({
   create: ({ filename, report }) => ({
     "ImportDeclaration, ImportExpression, ExportNamedDeclaration, ExportAllDeclaration"({
       source,
     }) {
-      if (!source?.value?.startsWith(".")) return;
-      const message = faultOf(
-        moduleAt(filename),
-        moduleAt(resolve(dirname(filename), source.value)),
-      );
+      const name = source?.value ?? "";
+      if (!/^[.#]/.test(name)) return;
+      const imported = name.startsWith("#")
+        ? name.slice(1).replace(/\/index$/, "")
+        : moduleAt(resolve(dirname(filename), name));
+      const message = faultOf(moduleAt(filename), imported, name);
       if (message !== undefined) report({ node: source, message });
     },
   }),
@@ -176,7 +177,8 @@ const folders = importRule((from, to) => {
   return `${from} may not import ${to}; eslint.config.mjs allows ${only}`;
 });
 
-const layerOrder = importRule((...modules) => {
+const layerOrder = importRule((importer, imported) => {
+  const modules = [importer, imported];
   if (!modules.every((path) => within(path, "components"))) return undefined;
   const [from, to] = modules.map((path) => path.slice("components/".length));
   const [own, other] = [from, to].map(
@@ -199,11 +201,25 @@ const publicModules = importRule((from, to) => {
   return `${from} may not import ${to}; export what it needs from ${layer}/index.ts`;
 });
 
+const shortImports = importRule((_from, to, name) =>
+  name.startsWith("../../../") ? `this climbs three folders or more; write #${to}` : undefined,
+);
+
 /** Modules of `files` may not import what matches; of several entries for one file the last one counts. */
 const forbid = (files, regex, message) => ({
   files,
   rules: { "no-restricted-imports": ["error", { patterns: [{ regex, message }] }] },
 });
+
+/** The places where a variable or parameter gets its name. */
+const declarations = [
+  ":function > .params",
+  "VariableDeclarator > .id",
+  "ArrayPattern > .elements",
+  "ObjectPattern > Property > .value",
+  "AssignmentPattern > .left",
+  "RestElement > .argument",
+];
 
 export default tseslint.config(
   { ignores: ["dist/", "types/", "node_modules/", ".lab/", "provider/bin/", "lab/plugins/bin/"] },
@@ -214,12 +230,27 @@ export default tseslint.config(
       parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname },
     },
     plugins: {
-      croft: { rules: { folders, "layer-order": layerOrder, "public-modules": publicModules } },
+      croft: {
+        rules: {
+          folders,
+          "layer-order": layerOrder,
+          "public-modules": publicModules,
+          "short-imports": shortImports,
+        },
+      },
     },
     rules: {
       "croft/folders": "error",
       "croft/layer-order": "error",
       "croft/public-modules": "error",
+      "croft/short-imports": "error",
+      "no-restricted-syntax": [
+        "error",
+        {
+          selector: `:matches(${declarations.join(", ")})[name=/^(one|it)$/]`,
+          message: "name a variable after what it holds, such as `host` or `release`",
+        },
+      ],
       "@typescript-eslint/no-floating-promises": "error",
       "@typescript-eslint/no-misused-promises": "error",
       "@typescript-eslint/consistent-type-imports": "error",

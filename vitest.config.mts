@@ -28,11 +28,15 @@ const onWorkstation = {
   hookTimeout: 120_000,
 } as const;
 
+/** package.json maps these imports to the build, and tests run the sources. */
+const resolve = { alias: [{ find: /^#(.*)/, replacement: `${import.meta.dirname}/$1.ts` }] };
+
 export default defineConfig({
   test: {
     reporters: ["default", new SkippedReporter(withoutLinux)],
     projects: [
       {
+        resolve,
         test: {
           name: "unit",
           include: runnable.filter((file) => !mocking.includes(file)),
@@ -42,17 +46,19 @@ export default defineConfig({
           isolate: false,
         },
       },
-      { test: { name: "unit-isolated", include: mocking, ...onWorkstation } },
+      { resolve, test: { name: "unit-isolated", include: mocking, ...onWorkstation } },
       {
+        resolve,
         test: {
           name: "integration",
           include: integration.filter((file) => !slow.includes(file)),
           ...onWorkstation,
         },
       },
-      { test: { name: "slow-integration", include: slow, ...onWorkstation } },
+      { resolve, test: { name: "slow-integration", include: slow, ...onWorkstation } },
       {
         // One file after another on the same hosts: each leaves the site as it found it.
+        resolve,
         test: {
           name: "lab",
           include: ["test/lab/**/*.test.ts"],
@@ -65,6 +71,7 @@ export default defineConfig({
       },
       {
         // An emulated machine takes minutes for what others do in seconds.
+        resolve,
         test: {
           name: "kernel",
           include: ["test/kernel/**/*.test.ts"],

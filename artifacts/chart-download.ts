@@ -86,7 +86,7 @@ async function fromRepository(
   registries: Registries,
 ): Promise<Buffer> {
   const { repository, name, published } = await listingOf(url, registries);
-  const entry = published.find((one) => one.version === version);
+  const entry = published.find((entry) => entry.version === version);
   if (entry?.urls[0] === undefined) {
     const newest = published[0] ? `; the first that it lists is ${published[0].version}` : "";
     throw new Error(`${repository}index.yaml lists no ${name} ${version}${newest}`);

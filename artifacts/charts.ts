@@ -64,7 +64,7 @@ export async function keepCharts(
     const row = chartRow(chart);
     const key = rowKey(row);
     if (rows.has(key)) continue;
-    const locked = known.find((one) => rowKey(one) === key);
+    const locked = known.find((row) => rowKey(row) === key);
     if (locked !== undefined) rows.set(key, locked);
     const file = resolve(project, chartFile(chart));
     try {

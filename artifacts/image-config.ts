@@ -100,7 +100,7 @@ async function readIndex(registries: Registries, repository: string, reference: 
   // Attestations are listed as "unknown/unknown".
   const others = entries
     .map(({ platform }) => nameOf(platform))
-    .filter((it) => !/unknown/.test(it));
+    .filter((platformName) => !/unknown/.test(platformName));
   throw new Error(
     others.length === 0
       ? "it is not a container image; check its name"

@@ -47,7 +47,7 @@ export type ImageReader = (
 
 /** A mirror's rows name another source, or a digest for each architecture. */
 const isFromMirror = (locked: readonly LockRow[], source: string) =>
-  locked.some((one) => one.source !== source || one.sha256 !== locked[0]!.sha256);
+  locked.some((row) => row.source !== source || row.sha256 !== locked[0]!.sha256);
 
 /**
  * The digest that an image's tag had in its registry when it was pinned. Undefined if it is not locked, or if its rows are a
@@ -79,9 +79,10 @@ export async function lockImages(
     const locked = rowsLike(known, row);
     const done = locked.filter(isRead);
     const wanted = images
-      .flatMap((one) => (rowOf(one).source === row.source ? one.architectures : []))
+      .flatMap((image) => (rowOf(image).source === row.source ? image.architectures : []))
       .filter((architecture) => !hasRow(done, architecture));
-    const isComplete = done.length > 0 && !wanted.some((one) => hasRow(locked, one));
+    const isComplete =
+      done.length > 0 && !wanted.some((architecture) => hasRow(locked, architecture));
     if (isComplete || isFromMirror(locked, row.source)) {
       rows.push(...locked);
       continue;
@@ -89,8 +90,8 @@ export async function lockImages(
     const digest = image.sha256 ?? locked[0]?.sha256;
     try {
       const facts = await read(image.repository, digest ? `sha256:${digest}` : image.tag, wanted);
-      const fresh = facts.filter((one) => !hasRow(done, one.architecture));
-      rows.push(...done, ...fresh.map((one) => ({ ...row, ...one })));
+      const fresh = facts.filter((platform) => !hasRow(done, platform.architecture));
+      rows.push(...done, ...fresh.map((platform) => ({ ...row, ...platform })));
     } catch (error) {
       rows.push(...locked);
       (digest ? unread : missed).push(`${taggedImage(image)}: ${withCause(error as Error)}`);

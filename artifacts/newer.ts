@@ -64,15 +64,15 @@ export function hasVersion(tag: string): boolean {
   return parseTag(tag) !== undefined;
 }
 
-function compare(one: readonly number[], other: readonly number[]): number {
-  const at = one.findIndex((number, index) => number !== (other[index] ?? number));
-  return at === -1 ? 0 : one[at]! - other[at]!;
+function compare(left: readonly number[], right: readonly number[]): number {
+  const at = left.findIndex((number, index) => number !== (right[index] ?? number));
+  return at === -1 ? 0 : left[at]! - right[at]!;
 }
 
 /** Whether both have versions, and the first has the lower one. */
 export function isOlder(version: string, than: string): boolean {
-  const [one, other] = [parseTag(version), parseTag(than)];
-  return one !== undefined && other !== undefined && compare(one.release, other.release) < 0;
+  const [tag, other] = [parseTag(version), parseTag(than)];
+  return tag !== undefined && other !== undefined && compare(tag.release, other.release) < 0;
 }
 
 /** Whether other versions are published, but none in the shape of this tag, so that an upgrade would go unnoticed. */
@@ -139,7 +139,9 @@ export function offersFor(subject: Versioned, published: readonly string[]): Off
     .filter((tag) => digits(tag) - digits(current) <= 1)
     // Ceph's x.0 are development versions, and its x.1 release candidates.
     .filter(({ release }) => subject.kind !== "ceph" || release[1] === 2)
-    .sort((one, other) => compare(one.numbers, other.numbers) || (one.text < other.text ? -1 : 1));
+    .sort(
+      (left, right) => compare(left.numbers, right.numbers) || (left.text < right.text ? -1 : 1),
+    );
 
   const rule = upgradeRuleOf(subject);
   // Kubernetes is upgraded by minor versions, and below 1.0 each of them may be incompatible.

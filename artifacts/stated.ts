@@ -125,7 +125,9 @@ function hostsIn(inventory: unknown): StatedHost[] {
 }
 
 function architecturesOf(hosts: readonly StatedHost[]): Architecture[] {
-  return architectures.filter((one) => hosts.some(({ architecture }) => architecture === one));
+  return architectures.filter((candidate) =>
+    hosts.some(({ architecture }) => architecture === candidate),
+  );
 }
 
 /** Each stack's inventory with its includes, as plain data. */

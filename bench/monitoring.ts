@@ -140,7 +140,7 @@ function simulate(addresses: readonly string[]): Promise<Server[]> {
     addresses.map(async (address) => {
       const server = createServer((_, response) => {
         if (Date.now() - answer.at > interval * 900)
-          answer = { at: Date.now(), text: fetch(exporter).then((it) => it.text()) };
+          answer = { at: Date.now(), text: fetch(exporter).then((response) => response.text()) };
         // At first the exporter may not listen yet, and at the end it may be gone first.
         answer.text.then(
           (text) => response.end(text),
@@ -157,7 +157,10 @@ function simulate(addresses: readonly string[]): Promise<Server[]> {
 async function queryValue(query: string): Promise<number | undefined> {
   // It is unavailable while it starts.
   const answer = await fetch(`${prometheus}/query?query=${encodeURIComponent(query)}`)
-    .then((it) => it.json() as Promise<{ data?: { result: { value: [number, string] }[] } }>)
+    .then(
+      (response) =>
+        response.json() as Promise<{ data?: { result: { value: [number, string] }[] } }>,
+    )
     .catch(() => undefined);
   const value = answer?.data?.result[0]?.value[1];
   return value === undefined ? undefined : Number(value);

@@ -11,7 +11,7 @@ export interface HostTraffic {
  */
 export function traffic(text: string): readonly HostTraffic[] {
   const counts = new Map<string, { connections: number; roundTrips: number }>();
-  for (const line of text.split("\n").filter((one) => one !== "")) {
+  for (const line of text.split("\n").filter((line) => line !== "")) {
     const { event, host } = JSON.parse(line) as { event: string; host: string };
     if (event !== "connect" && event !== "trip") continue;
     const count = counts.get(host) ?? { connections: 0, roundTrips: 0 };
@@ -26,7 +26,7 @@ export function traffic(text: string): readonly HostTraffic[] {
 
 /** CPU seconds that all hosts together have spent on the probes in a trace. */
 export function hostSeconds(text: string): number {
-  const lines = text.split("\n").filter((one) => one !== "");
+  const lines = text.split("\n").filter((line) => line !== "");
   return lines.reduce(
     (sum, line) => sum + ((JSON.parse(line) as { cpuSeconds?: number }).cpuSeconds ?? 0),
     0,

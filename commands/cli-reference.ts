@@ -44,7 +44,7 @@ export async function renderCliReference(project: string): Promise<string> {
   };
   const sections = [];
   // `rehearse` is short for `lab rehearse`, and has the lab's help.
-  for (const name of Object.keys(SUBCOMMANDS).filter((one) => one !== "rehearse"))
+  for (const name of Object.keys(SUBCOMMANDS).filter((subcommand) => subcommand !== "rehearse"))
     sections.push(`### croft ${name}\n\n${await helpOf(name)}`);
   return `# Command-line reference
 

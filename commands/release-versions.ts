@@ -55,19 +55,19 @@ export function partsOf({ name: release, programs = [], published }: Release): R
 export function partsNamed({ releases }: Site, names: readonly string[]): ReleasePart[] {
   const parts = names.flatMap((name) => {
     const [releaseName = "", container] = name.split(/\/(.*)/s);
-    const release = releases.find((one) => one.name === releaseName);
+    const release = releases.find((release) => release.name === releaseName);
     if (release === undefined) {
       const advice = /^(kubernetes|containerd|ceph)$/i.test(name)
         ? "to upgrade it, follow docs/upgrading.md"
         : didYouMean(
             releaseName,
-            releases.map((one) => one.name),
+            releases.map((release) => release.name),
           );
       throw new UsageError(`the inventory has no release ${releaseName}; ${advice}`);
     }
     const all = partsOf(release);
     const built = release.programs?.find(
-      (one) => one.build && one.name === (container ?? one.name),
+      (candidate) => candidate.build && candidate.name === (container ?? candidate.name),
     );
     if (built !== undefined && (container !== undefined || all.length === 0))
       throw new UsageError(
@@ -78,9 +78,9 @@ export function partsNamed({ releases }: Site, names: readonly string[]): Releas
         `${releaseName} has the project's own chart ${release.chart}, so there is no published version; edit the chart or its \`values\``,
       );
     if (container === undefined) return all;
-    const part = all.find((one) => one.kind === "image" && one.container === container);
+    const part = all.find((part) => part.kind === "image" && part.container === container);
     if (part !== undefined) return [part];
-    const known = all.map((one) => one.name);
+    const known = all.map((part) => part.name);
     throw new UsageError(
       `${releaseName} has no container ${container}; ${didYouMean(name, known)}`,
     );
@@ -99,7 +99,9 @@ const caveats: Record<Caveat, readonly [string, string]> = {
 /** ["17.6, 17.7", "18.1 needs a dump and restore"] */
 export function describeOffers(offers: readonly Offer[]): string[] {
   return [...new Set(offers.map(({ caveat }) => caveat))].map((caveat) => {
-    const versions = offers.filter((one) => one.caveat === caveat).map(({ version }) => version);
+    const versions = offers
+      .filter((offer) => offer.caveat === caveat)
+      .map(({ version }) => version);
     if (caveat === undefined) return versions.join(", ");
     return `${versions.join(" and ")} ${caveats[caveat][versions.length === 1 ? 0 : 1]}`;
   });

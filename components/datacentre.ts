@@ -165,8 +165,8 @@ export class Datacentre extends pulumi.ComponentResource {
     const files = [...(storage?.ready ?? []), ...(nfs?.ready ?? [])];
     let volumes: Volumes | undefined;
     if (kubernetes && provider && hasVolumes(site)) {
-      const standsOn = [...kubernetes.ready, ...files];
-      const args = { site, artifacts, provider, standsOn };
+      const prerequisites = [...kubernetes.ready, ...files];
+      const args = { site, artifacts, provider, prerequisites };
       volumes = new Volumes("volumes", args, within);
     }
 
@@ -201,7 +201,7 @@ export class Datacentre extends pulumi.ComponentResource {
     if (kubernetes && provider && site.releases.length > 0) {
       const { superKubeconfig: kubeconfig, otherServers, serverName, ready } = kubernetes;
       const { name: clusterName } = site;
-      const standsOn = [
+      const prerequisites = [
         ...ready,
         ...files,
         ...(storage ? [storage.remounted] : []),
@@ -214,7 +214,7 @@ export class Datacentre extends pulumi.ComponentResource {
         ? new Builds("builds", { site, hosts, mesh, artifacts, nodes }, within)
         : undefined;
       const before = {
-        standsOn,
+        prerequisites,
         built: builds?.images,
         backups: backups?.ofReleases,
         caBundles: web?.caBundles,
@@ -222,12 +222,12 @@ export class Datacentre extends pulumi.ComponentResource {
       const { charts } = artifacts;
       const args = { ...api, ...before, site, artifacts, charts, secrets };
       releases = new Releases("releases", args, within);
-      builds?.removeOldAfter(releases.done);
+      builds?.removeOldAfter(releases.checks);
       if (Ports.isNeeded(site))
-        new Ports("ports", { site, hosts, charts, releases: releases.made }, within);
+        new Ports("ports", { site, hosts, charts, releases: releases.helmReleases }, within);
     }
 
-    web?.addRoutes(releases?.made ?? new Map(), releases?.ready ?? new Map());
+    web?.addRoutes(releases?.helmReleases ?? new Map(), releases?.ready ?? new Map());
 
     if (kubernetes && site.kubernetes?.metricsServer)
       new MetricsServer("usage", { site, hosts, kubernetes, artifacts }, within);
@@ -242,7 +242,8 @@ export class Datacentre extends pulumi.ComponentResource {
           mesh,
           ...(kubernetes && { kubernetes }),
           secrets,
-          ...(provider && releases && { applications: { provider, releases: releases.made } }),
+          ...(provider &&
+            releases && { applications: { provider, releases: releases.helmReleases } }),
         },
         within,
       );
@@ -251,7 +252,7 @@ export class Datacentre extends pulumi.ComponentResource {
       new LogCollection("logs", { site, hosts, mesh, kubernetes, artifacts }, within);
 
     if (site.scripts !== undefined)
-      new Scripts("scripts", { site, hosts, standsOn: [mesh, ...files] }, within);
+      new Scripts("scripts", { site, hosts, prerequisites: [mesh, ...files] }, within);
 
     if (site.ups !== undefined) new UpsShutdown("ups", { site, hosts, mesh, secrets }, within);
 

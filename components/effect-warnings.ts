@@ -87,7 +87,7 @@ export class EffectWarnings {
   private opens(urn: string, address: string, { purpose }: Opening): boolean {
     const { releases } = this.site;
     const [type, name] = [typeIn(urn), nameIn(urn)];
-    const release = releases.find((one) => purpose === `releases.${one.name}`);
+    const release = releases.find((release) => purpose === `releases.${release.name}`);
     const isOwn = release !== undefined && releaseOfResource(name, releases) === release.name;
     if (!address.startsWith("https://"))
       return type === Firewall.type

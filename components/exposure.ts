@@ -18,7 +18,9 @@ interface Port extends Opening {
 /** Everything that the site opens to the internet: the firewalls' ports, the router's, and the public web apps. */
 export function planExposure(site: Site): Exposure {
   const at = (where: string, ports: readonly Port[]) =>
-    ports.map(({ port, protocol, ...it }) => [`${where}:${port}/${protocol}`, it] as const);
+    ports.map(
+      ({ port, protocol, ...exposure }) => [`${where}:${port}/${protocol}`, exposure] as const,
+    );
   return Object.fromEntries([
     ...site.hosts.flatMap((host) => at(host.name, firewallPorts(site, host))),
     ...at(bracketed(site.mesh.endpoint?.address ?? ""), routerPorts(site)),
@@ -75,7 +77,7 @@ function firewallPorts(site: Site, host: Host): Port[] {
   return (["tcp", "udp"] as const).flatMap((protocol) =>
     firewall[protocol].map(
       (port) =>
-        known.find((it) => it.port === port && it.protocol === protocol) ?? {
+        known.find((candidate) => candidate.port === port && candidate.protocol === protocol) ?? {
           ...open(port, "another service"),
           protocol,
         },

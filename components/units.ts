@@ -7,14 +7,17 @@ export const counted = (count: number, noun: string): string =>
 /** In the largest unit of which there are two: "36 hours". */
 export function duration(seconds: number): string {
   const units = Object.entries({ day: DAY_SECONDS, hour: 3600, minute: 60 });
-  const [unit, length] = units.find(([, one]) => seconds >= 2 * one) ?? ["second", 1];
+  const [unit, length] = units.find(([, unitSeconds]) => seconds >= 2 * unitSeconds) ?? [
+    "second",
+    1,
+  ];
   return counted(Math.max(0, Math.floor(seconds / length)), unit);
 }
 
 /** "3.7 GiB" */
 export function size(bytes: number): string {
   const units = Object.entries({ TiB: 2 ** 40, GiB: 2 ** 30, MiB: 2 ** 20 });
-  const [unit, length] = units.find(([, one]) => bytes >= one) ?? ["KiB", 2 ** 10];
+  const [unit, length] = units.find(([, unitBytes]) => bytes >= unitBytes) ?? ["KiB", 2 ** 10];
   return `${(bytes / length).toFixed(bytes < 10 * length ? 1 : 0)} ${unit}`;
 }
 

@@ -64,7 +64,7 @@ export function draftOf(value: unknown, refused: readonly Finding[]): Draft {
   const inventory = without(value, refused) as Loose<Inventory>;
   const classes = inventory.classes ?? {};
   const hosts = Object.entries(inventory.hosts ?? {})
-    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .sort(([left], [right]) => (left < right ? -1 : 1))
     .map(([name, own]) => draftHost(name, own ?? {}, classes));
   const rolesKnown =
     inventory.hosts !== undefined &&
@@ -80,7 +80,7 @@ export function draftOf(value: unknown, refused: readonly Finding[]): Draft {
     refusedKeys.has(positionKey(path)) ||
     (unknownSection && path.length === 1 && !Object.hasOwn(inventory, path[0]!));
   const hasRefused = (path: Path) =>
-    refusedPaths.some((one) => path.every((step, at) => step === one[at]));
+    refusedPaths.some((candidate) => path.every((step, at) => step === candidate[at]));
   return { inventory, hosts, rolesKnown, isRefused, hasRefused };
 }
 
@@ -109,7 +109,7 @@ function draftHost(
     facing: own.facing ?? shared?.facing ?? defaults.facing,
     ...(own.power === undefined ? {} : { power: own.power }),
     disks: own.disks ?? [],
-    packages: [...new Set(own.packages ?? shared?.packages)].filter((one) => one !== undefined),
+    packages: [...new Set(own.packages ?? shared?.packages)].filter((name) => name !== undefined),
     labels: strings({ ...shared?.labels, ...own.labels }),
     taints: [...new Set(own.taints ?? shared?.taints ?? [])].filter((taint) => taint !== undefined),
   };

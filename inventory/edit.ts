@@ -25,7 +25,7 @@ export function withValues(text: string, ...edits: readonly Edit[]): string {
     const data = dataOrNothing(edited);
     // An anchor comes before its aliases, which may then need no edit.
     const [path] = differences(data, wanted, []).sort(
-      (one, other) => offsetOf(edited, one) - offsetOf(edited, other),
+      (left, right) => offsetOf(edited, left) - offsetOf(edited, right),
     );
     if (path === undefined) return edited;
     if (path.length === 0 || written.has(pathText(path))) break;

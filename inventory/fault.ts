@@ -48,10 +48,10 @@ export function renderFault(fault: Fault): string {
 /** In reading order: by file in the order given, then by line, column and reason. */
 export function inReadingOrder(faults: readonly Fault[], files: readonly string[]): Fault[] {
   return [...faults].sort(
-    (one, other) =>
-      files.indexOf(one.file) - files.indexOf(other.file) ||
-      one.line - other.line ||
-      one.column - other.column ||
-      (renderFault(one) < renderFault(other) ? -1 : 1),
+    (left, right) =>
+      files.indexOf(left.file) - files.indexOf(right.file) ||
+      left.line - right.line ||
+      left.column - right.column ||
+      (renderFault(left) < renderFault(right) ? -1 : 1),
   );
 }

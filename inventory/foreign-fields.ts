@@ -149,7 +149,7 @@ export function foreignValue(path: Path, value: unknown): string | undefined {
   if (!isContainer(path.slice(0, -1))) return undefined;
   if (
     field === "values" &&
-    [value].flat().every((one) => /\.(ya?ml|json)$/.test(String(one))) &&
+    [value].flat().every((file) => /\.(ya?ml|json)$/.test(String(file))) &&
     String(value) !== ""
   )
     return `must be a mapping; replace it with a line like \`valuesFiles: ${onOneLine([value].flat())}\``;
@@ -163,7 +163,7 @@ export function foreignValue(path: Path, value: unknown): string | undefined {
     );
   }
   if (field !== "volumes" || !Array.isArray(value)) return undefined;
-  const mounts = value.map((one) => /^([^:]+):(\/[^:]*)(?::(.*))?$/.exec(String(one)));
+  const mounts = value.map((mount) => /^([^:]+):(\/[^:]*)(?::(.*))?$/.exec(String(mount)));
   if (mounts.length === 0 || mounts.includes(null)) return undefined;
   const entries = mounts.map((mount) => {
     const [, source = "", target, flags = ""] = mount!;

@@ -74,8 +74,8 @@ export function contains(network: Network, address: Address): boolean {
   return first({ address, prefix: network.prefix }).toString() === network.address.toString();
 }
 
-export function overlap(one: Network, other: Network): boolean {
-  return contains(one, other.address) || contains(other, one.address);
+export function overlap(network: Network, other: Network): boolean {
+  return contains(network, other.address) || contains(other, network.address);
 }
 
 /** The normalised form of an address, for comparison: lower case, and the shortest form of IPv6. */

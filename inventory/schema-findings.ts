@@ -30,7 +30,11 @@ export function schemaFindings(value: unknown): Finding[] {
 
 /** A number that is not a safe integer violates its range twice, which is one fault to a person. */
 function once(all: readonly Finding[]): Finding[] {
-  return [...new Map(all.map((one) => [JSON.stringify([one.path, one.reason]), one])).values()];
+  return [
+    ...new Map(
+      all.map((finding) => [JSON.stringify([finding.path, finding.reason]), finding]),
+    ).values(),
+  ];
 }
 
 function findings(issue: z.core.$ZodIssue): Finding[] {

@@ -2,5 +2,5 @@
 export function sortedEntries<Value>(
   entries: Readonly<Record<string, Value>> = {},
 ): [string, Value][] {
-  return Object.entries(entries).sort(([one], [other]) => (one < other ? -1 : 1));
+  return Object.entries(entries).sort(([left], [right]) => (left < right ? -1 : 1));
 }

@@ -43,7 +43,9 @@ export function splice(text: string, path: Path, data: unknown): string {
   const { root, map, at, entry } = locate(text, path);
   const value = valueAt(data, at);
   const column = columnOf(text, map);
-  const section = (root.items as Entry[]).find((one) => isMap(one.value) && !one.value.flow)?.value;
+  const section = (root.items as Entry[]).find(
+    (entry) => isMap(entry.value) && !entry.value.flow,
+  )?.value;
   const step = section ? columnOf(text, section as YAMLMap) : 2;
   const isBlock = !map.flow && !fitsOnOneLine(value);
   if (entry !== undefined) {
@@ -115,8 +117,10 @@ function withLines(text: string, at: number, lines: string, column: number): str
 /** Short lists and mappings use flow style, as in the manual. A container never does. */
 function fitsOnOneLine(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return true;
-  const isFlat = Object.values(value).every((it: unknown) =>
-    typeof it === "object" ? Object.keys(it ?? {}).length === 0 : !String(it).includes("\n"),
+  const isFlat = Object.values(value).every((inner: unknown) =>
+    typeof inner === "object"
+      ? Object.keys(inner ?? {}).length === 0
+      : !String(inner).includes("\n"),
   );
   const isContainer = isMapping(value) && ("image" in value || "build" in value);
   return isFlat && !isContainer && onOneLine(value).length < 70;

@@ -27,10 +27,10 @@ export function suggest(word: string, known: readonly string[]): string | undefi
         d <= 2 && (d * 2 < candidate.length || (d === 1 && !differs(candidate))),
     )
     .sort(
-      (one, other) =>
-        one.distance - other.distance ||
-        differs(one.candidate) - differs(other.candidate) ||
-        (one.candidate < other.candidate ? -1 : 1),
+      (left, right) =>
+        left.distance - right.distance ||
+        differs(left.candidate) - differs(right.candidate) ||
+        (left.candidate < right.candidate ? -1 : 1),
     );
   return near[0]?.candidate;
 }
@@ -49,8 +49,8 @@ export function didYouMean(word: string, known: readonly string[]): string {
  * Number of typing errors between two words: letters missing, added or changed, or two neighbours swapped (optimal
  * string alignment distance). Case is ignored.
  */
-function distance(one: string, other: string): number {
-  const [a, b] = [one.toLowerCase(), other.toLowerCase()];
+function distance(left: string, right: string): number {
+  const [a, b] = [left.toLowerCase(), right.toLowerCase()];
   let before: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, index) => index);
   for (let i = 1; i <= a.length; i += 1) {

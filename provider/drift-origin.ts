@@ -122,7 +122,7 @@ export class DriftOrigins {
     if (relevant.length === 0) return [];
     const messages = this.explanations(applied, onChange, live, declared, relevant);
     this.reported.set(urn, new Set([...(reported ?? []), ...messages]));
-    return messages.filter((one) => !reported?.has(one));
+    return messages.filter((message) => !reported?.has(message));
   }
 
   private explanations(
@@ -177,8 +177,8 @@ function sorted(value: unknown): unknown {
 }
 
 /** The same property, or one part of the other: an emptied list differs in each item that it had. */
-export function related(one: string, other: string): boolean {
-  return one === other || within(one, other) || within(other, one);
+export function related(left: string, right: string): boolean {
+  return left === right || within(left, right) || within(right, left);
 }
 
 function within(inner: string, outer: string): boolean {

@@ -42,7 +42,9 @@ export async function onEachPart<Part>(
   const done = await Promise.allSettled(
     Object.entries(parts).map(([host, part]) => act(part, host)),
   );
-  const failures = done.flatMap((one) => (one.status === "rejected" ? [one.reason as Error] : []));
+  const failures = done.flatMap((result) =>
+    result.status === "rejected" ? [result.reason as Error] : [],
+  );
   const offline = failures.filter((failure) => failure instanceof OfflineError);
   const [first, ...others] = failures.filter((failure) => !(failure instanceof OfflineError));
   if (first !== undefined && others.length === 0) throw first;

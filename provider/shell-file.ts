@@ -35,20 +35,20 @@ export function shellScripts(
   const all = [...assignments(constants), ...definitionsIn(path)];
   const byName = new Map<string, Definition>();
   for (const definition of all)
-    for (const one of definition.names) {
-      if (byName.has(one)) throw new Error(`${path}: ${one} is defined twice`);
-      byName.set(one, definition);
+    for (const name of definition.names) {
+      if (byName.has(name)) throw new Error(`${path}: ${name} is defined twice`);
+      byName.set(name, definition);
     }
   return (command) => {
     if (/^\w+$/.test(command) && !byName.has(command))
       throw new Error(`${path}: there is no function ${command}`);
     const reached = new Set(usesOf(command));
-    for (const one of reached) {
-      if (/^\$[A-Z_]+$/.test(one) && !byName.has(one) && !GIVEN.includes(one))
-        throw new Error(`${path}: ${command} needs the constant ${one}`);
-      for (const next of byName.get(one)?.uses ?? []) reached.add(next);
+    for (const reference of reached) {
+      if (/^\$[A-Z_]+$/.test(reference) && !byName.has(reference) && !GIVEN.includes(reference))
+        throw new Error(`${path}: ${command} needs the constant ${reference}`);
+      for (const next of byName.get(reference)?.uses ?? []) reached.add(next);
     }
-    const needed = all.filter(({ names }) => names.some((one) => reached.has(one)));
+    const needed = all.filter(({ names }) => names.some((name) => reached.has(name)));
     return `${needed.map(({ text }) => text).join("")}${command}\n`;
   };
 }
@@ -85,11 +85,16 @@ function definitionsIn(path: string): ReadonlySet<Definition> {
   for (const [piece] of readFileSync(path, "utf8").matchAll(PIECE)) {
     const text = `${piece}\n`;
     if (piece.startsWith(". ")) {
-      for (const one of definitionsIn(join(dirname(path), piece.slice(2)))) found.add(one);
+      for (const definition of definitionsIn(join(dirname(path), piece.slice(2))))
+        found.add(definition);
     } else if (/^\w+\(\) [^]*[})]$/.test(piece)) {
       found.add({ names: piece.split("(", 1), text, uses: usesOf(piece) });
     } else if (/^(\w+=[\w/:.-]*( |$))+$/.test(piece)) {
-      found.add({ names: piece.split(" ").map((one) => `$${one.split("=")[0]}`), text, uses: [] });
+      found.add({
+        names: piece.split(" ").map((assignment) => `$${assignment.split("=")[0]}`),
+        text,
+        uses: [],
+      });
     } else if (!piece.startsWith("#")) {
       throw new Error(`${path}: put this into a function: ${piece}`);
     }

@@ -44,13 +44,13 @@ export async function compare(stack: string): Promise<void> {
       say(`${tool.name}: applying the declared state`);
       await tool.apply();
     }
-    const [one] = accesses;
+    const [access] = accesses;
     const file = `${FOLDER}/050.conf`;
-    await on(one!, `echo tampered >>${file}`);
+    await on(access!, `echo tampered >>${file}`);
     for (const tool of tools)
       if (!(await difference(tool)))
         throw new Error(`${tool.name} did not report that ${file} differs`);
-    await on(one!, `sed -i '$d' ${file}`);
+    await on(access!, `sed -i '$d' ${file}`);
 
     const costs = new Map<Tool, Cost[]>(tools.map((tool) => [tool, []]));
     for (let round = 1; round <= ROUNDS; round++)

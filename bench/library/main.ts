@@ -18,7 +18,7 @@ const REPEAT_SECONDS = 180;
 const borg = `BORG_BASE_DIR=/var/lib/hand BORG_REPO=/srv/hand BORG_PASSCOMMAND='cat ${passphrase}' borg`;
 /** Exit code 1 is about files of the running database that change meanwhile. */
 const createByHand = (...volumes: readonly string[]) =>
-  `${borg} create --compression auto,zstd ::$(date +%s%N) ${volumes.map((one) => `${one}/data`).join(" ")} || [ $? = 1 ]`;
+  `${borg} create --compression auto,zstd ::$(date +%s%N) ${volumes.map((volume) => `${volume}/data`).join(" ")} || [ $? = 1 ]`;
 const nightlyBackup = `sh ${releasesScriptPath}`;
 const restart = `set -e; ${kubectl} scale deployment --all --replicas=0
   ${kubectl} wait --for=delete pod --all --timeout=300s
@@ -46,8 +46,8 @@ function declare({ name }: Part, image: string, fields: object = {}): void {
     backups: { to: "one:/srv/backups", folders: ["/etc/ssh"], releases },
     releases: { book: { ...book, ...fields } },
   };
-  const one = ["control-plane", "worker", ...(hasCeph ? ["storage"] : [])];
-  LabSite.declare(stack, inventoryOf(stack, { one }, sections));
+  const allRoles = ["control-plane", "worker", ...(hasCeph ? ["storage"] : [])];
+  LabSite.declare(stack, inventoryOf(stack, { one: allRoles }, sections));
 }
 
 async function measure(part: Part): Promise<void> {
@@ -101,14 +101,14 @@ async function measure(part: Part): Promise<void> {
 async function rollBack(site: LabSite, part: Part) {
   const volumes = [part.library, database];
   const bytes = async (selection: string) => Number(await site.on("one", sumBytes(selection)));
-  const leftovers = volumes.map((one) => `${one}/before-restore-*`);
+  const leftovers = volumes.map((volume) => `${volume}/before-restore-*`);
   await site.on("one", `rm -rf ${leftovers.join(" ")}; touch /run/rollback`);
   declare(part, oldImage);
   const work = () => croft(site, ["rollback", "book", "--yes"], /book: rolled back/);
   const rollback = await observe(site, "rollback", work, volumes);
   // A restore sets a file's mtime, but cannot set its ctime.
   const written = await Promise.all(
-    volumes.map((one) => bytes(`${one}/data -cnewer /run/rollback`)),
+    volumes.map((volume) => bytes(`${volume}/data -cnewer /run/rollback`)),
   );
   say(`bytes of library and database: ${JSON.stringify({ written, space: rollback.space })}`);
   return { rollback, written };

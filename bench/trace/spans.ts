@@ -77,7 +77,7 @@ export function spansOf(records: Records): Span[] {
     .map(([urn, step]) => ({
       urn,
       ...step,
-      after: (after.get(urn) ?? []).filter((one) => times.has(one)),
+      after: (after.get(urn) ?? []).filter((earlier) => times.has(earlier)),
     }))
     .sort((a, b) => a.start - b.start || a.end - b.end || (a.urn < b.urn ? -1 : 1));
 }

@@ -97,7 +97,8 @@ async function sendTest({ site, session, say }: SiteContext): Promise<boolean> {
     printable(answer),
   ]);
   const failed = results.filter(({ accepted }) => !accepted);
-  for (const line of [...table(lines), ...failed.map((one) => advice(receivers, one))]) say(line);
+  for (const line of [...table(lines), ...failed.map((result) => advice(receivers, result))])
+    say(line);
   if (!facts["running"])
     say(
       `Alertmanager does not run on ${host.name}, so real alerts are not sent; \`npx croft up\` starts it.`,

@@ -71,7 +71,7 @@ export function findProjectFiles(project: string, stack: string, site: Site): Pr
       return [
         ...[manifests ?? chart ?? [], valuesFiles].flat().map(at).map(whole),
         ...programs.flatMap(({ build }) => (build ? contextOf(build, project) : [])),
-      ].map((one) => (one.entries.every(isInside) ? one : { ...one, entries: [] }));
+      ].map((item) => (item.entries.every(isInside) ? item : { ...item, entries: [] }));
     }),
   ];
   const [saved, omissions] = [new Set<string>(), new Set<string>()];
@@ -136,7 +136,7 @@ function contextOf(build: Build, project: string): Item {
     ".containerignore",
   ];
   try {
-    const sent = readContext(build, project).entries.map((one) => join(path, one.path));
+    const sent = readContext(build, project).entries.map((entry) => join(path, entry.path));
     return {
       path,
       entries: [

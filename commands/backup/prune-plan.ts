@@ -61,18 +61,18 @@ function planSeries(series: string, repository: SurveyedRepository) {
         !findMark("unclean", name, archives),
   );
   return {
-    backups: old.filter((one) => one !== lastClean).map(({ name }) => name),
+    backups: old.filter((archive) => archive !== lastClean).map(({ name }) => name),
     lines: old.map(
-      (one) =>
-        `${title}: the backup of ${one.time} ${one === lastClean ? "stays, since it is the last clean one" : "is deleted"}.`,
+      (archive) =>
+        `${title}: the backup of ${archive.time} ${archive === lastClean ? "stays, since it is the last clean one" : "is deleted"}.`,
     ),
   };
 }
 
 /** @returns a plan for each repository */
 export function planPrune(repositories: readonly SurveyedRepository[]): PrunePlan[] {
-  const plans = repositories.map((one) => {
-    const all = seriesIn(one.archives).map((series) => planSeries(series, one));
+  const plans = repositories.map((repository) => {
+    const all = seriesIn(repository.archives).map((series) => planSeries(series, repository));
     return {
       lines: all.flatMap(({ lines }) => lines),
       backups: all.flatMap(({ backups }) => backups),
@@ -81,7 +81,7 @@ export function planPrune(repositories: readonly SurveyedRepository[]): PrunePla
   const isUnusedPart = (part: string) => {
     const [, series, time, id] = /^(release@[^_@]+)_[^@]+@([^@]+)@(\w{8})$/.exec(part) ?? [];
     // The backup may be in a repository that was not read.
-    const main = repositories.findIndex((one) => one.id.slice(0, 8) === id);
+    const main = repositories.findIndex((repository) => repository.id.slice(0, 8) === id);
     return (
       main >= 0 &&
       repositories[main]!.archives.filter(({ name }) => name.startsWith(`${series}@${time}`)).every(

@@ -71,8 +71,8 @@ async function survey(by: Reader, context: SiteContext): Promise<SurveyedReposit
     repository: { id: string };
     archives: { comment: string }[];
   };
-  const archives = parseArchives(facts["archives"]!).map((one, at) => ({
-    ...one,
+  const archives = parseArchives(facts["archives"]!).map((archive, at) => ({
+    ...archive,
     comment: listed.archives[at]!.comment,
   }));
   const periods = Object.entries(context.site.backups!.keep);

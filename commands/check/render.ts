@@ -76,7 +76,7 @@ function describeLayers(site: Site): Record<string, string | undefined> {
       usesProvisioner(site) && planVolumes(site) ? `in ${volumesDirectory(site)}` : undefined,
     "local volumes":
       localVolumes(site)
-        .map((one) => `${one.claim} on ${locationOf(one)}`)
+        .map((volume) => `${volume.claim} on ${locationOf(volume)}`)
         .join(", ") || undefined,
     ingress: web && `Traefik for ${webAppHosts(site).join(", ") || web.domain}`,
     monitoring:

@@ -45,19 +45,19 @@ File names and forwarded ports are those of that host, so pass a file like this:
  */
 export function chooseContainer(target: string, all: readonly Container[]): Container {
   const [release] = target.split("/");
-  const nameOf = (one: Container) => `${one.release}/${one.container}`;
-  const names = [...new Set(all.filter((one) => one.release === release).map(nameOf))];
+  const nameOf = (container: Container) => `${container.release}/${container.container}`;
+  const names = [...new Set(all.filter((container) => container.release === release).map(nameOf))];
   if (names.length === 0)
     throw new UsageError(`${release} has no containers; \`${command("up")}\` installs it`);
   const wanted =
     target !== release ? target : names.length === 1 ? names[0] : `${release}/${release}`;
-  const instances = all.filter((one) => nameOf(one) === wanted);
+  const instances = all.filter((container) => nameOf(container) === wanted);
   if (instances[0] === undefined)
     throw new UsageError(
       `${target} ${target === release ? "has several containers" : "is not a container"}; ${didYouMean(target, names)}`,
     );
   const [chosen] = ["running", "not ready"].flatMap((state) =>
-    instances.filter((one) => one.state === state),
+    instances.filter((container) => container.state === state),
   );
   if (chosen === undefined)
     throw new UsageError(

@@ -36,7 +36,9 @@ function parseObject(row: string) {
   ] = row.split("|");
   const containersAt = (at: number) =>
     rest[at]
-      ? rest[at].split(" ").map((one, n) => ({ name: one, image: rest[at + 1]!.split(" ")[n]! }))
+      ? rest[at]
+          .split(" ")
+          .map((container, n) => ({ name: container, image: rest[at + 1]!.split(" ")[n]! }))
       : [];
   return {
     ...{ kind, namespace, release, deleted, node, scale },
@@ -75,23 +77,23 @@ export function parseContainers(
   const objects = new Map(
     rows(listing)
       .map(parseObject)
-      .map((one) => [one.key, one]),
+      .map((object) => [object.key, object]),
   );
-  const rootOf = (one: Listed): Listed =>
-    objects.has(one.owner) ? rootOf(objects.get(one.owner)!) : one;
+  const rootOf = (object: Listed): Listed =>
+    objects.has(object.owner) ? rootOf(objects.get(object.owner)!) : object;
   const all = [...objects.values()];
   const pods = all.filter(
     ({ kind, status }) => kind === "Pod" && !["Succeeded", "Failed"].includes(status.phase ?? ""),
   );
   const busy = new Set(pods.map(rootOf));
   const idle = all.filter(
-    (one) => ["Deployment", "StatefulSet", "CronJob"].includes(one.kind) && !busy.has(one),
+    (object) => ["Deployment", "StatefulSet", "CronJob"].includes(object.kind) && !busy.has(object),
   );
   const containers = [...pods, ...idle].flatMap((object) => {
     const { namespace, node, kind, metadata } = object;
     // Helm does not know the pods of an operator.
     const neighbours = releases.filter(
-      (one) => one.namespace === namespace && !/^(default|kube-system)$/.test(namespace),
+      (release) => release.namespace === namespace && !/^(default|kube-system)$/.test(namespace),
     );
     const release = rootOf(object).release || (neighbours.length === 1 ? neighbours[0]!.name : "");
     if (!releases.some(({ name }) => name === release)) return [];
@@ -112,5 +114,5 @@ export function parseContainers(
     }));
   });
   const order = ({ release, container, pod }: Container) => `${release} ${container} ${pod}`;
-  return containers.sort((one, other) => (order(one) < order(other) ? -1 : 1));
+  return containers.sort((left, right) => (order(left) < order(right) ? -1 : 1));
 }

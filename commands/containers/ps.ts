@@ -35,13 +35,14 @@ that the kubelet has last measured. For a release that is not ready, it adds the
     const wanted =
       releases.length > 0 ? releases.map((name) => releaseNamed(site, name)) : site.releases;
     const containers = await withCluster(stack, site, context, async (cluster) => {
-      const found = (await cluster.containers()).filter((one) =>
-        wanted.some(({ name }) => name === one.release),
+      const found = (await cluster.containers()).filter((container) =>
+        wanted.some(({ name }) => name === container.release),
       );
       const memory = await cluster.memory([...new Set(found.flatMap(({ host }) => host ?? []))]);
-      return found.map((one) => ({
-        ...one,
-        memoryBytes: memory.get(`${one.namespace}/${one.pod}/${one.container}`) ?? null,
+      return found.map((container) => ({
+        ...container,
+        memoryBytes:
+          memory.get(`${container.namespace}/${container.pod}/${container.container}`) ?? null,
       }));
     });
     const rows = [

@@ -117,9 +117,9 @@ async function drillBackup(
   try {
     const opened = await openBackup(backup, context);
     for (const line of opened.description) say(`  ${line}`);
-    const kept = opened.volumes.map((one) => one.name);
+    const kept = opened.volumes.map((volume) => volume.name);
     const restored: Restored[] = [];
-    for (const place of places.filter((one) => kept.includes(one.name)))
+    for (const place of places.filter((destination) => kept.includes(destination.name)))
       restored.push({
         ...(await select(opened, place.name, context)),
         ...place,
@@ -135,7 +135,9 @@ async function drillBackup(
         `${name} has none of the volumes of that backup (${kept.join(", ")}); make a new one`,
       );
     const unpacked = await unpack(restored, context);
-    const damaged = unpacked.flatMap((one) => (one.damaged ?? []).map((path) => one.name + path));
+    const damaged = unpacked.flatMap((volume) =>
+      (volume.damaged ?? []).map((path) => volume.name + path),
+    );
     const incomplete = unpacked.find(({ unreadable }) => unreadable !== undefined);
     isUnpacked = damaged.length === 0 && incomplete === undefined;
     failure = isUnpacked
@@ -180,7 +182,7 @@ async function readOriginal(
     throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const values = renderContainers(release.programs!, renderContextOf(site, sources));
   const secrets = fieldsOf(newest.config?.["secrets"]) as Readonly<Record<string, string>>;
-  const unknown = mentionsIn(values["texts"]).filter((one) => !(one in secrets));
+  const unknown = mentionsIn(values["texts"]).filter((secret) => !(secret in secrets));
   if (unknown.length > 0)
     throw new UsageError(
       `a copy gets its secrets from the running ${name}, which does not use ${unknown.join(", ")} yet; ` +
@@ -230,8 +232,8 @@ async function tryCopy(
     shell,
     folders: [...folders.values()],
   });
-  const pods = objects.filter((one) => fieldsOf(one)["kind"] === "Pod");
-  await cluster.apply(objects.filter((one) => !pods.includes(one)));
+  const pods = objects.filter((object) => fieldsOf(object)["kind"] === "Pod");
+  await cluster.apply(objects.filter((object) => !pods.includes(object)));
   try {
     await convertCopy(cluster, release, values, recorded, context);
   } catch (error) {
@@ -258,7 +260,9 @@ async function removeCopy(
   context: SiteContext,
 ) {
   await session.run(access, { text: drillScript("remove_namespace"), vars: { release } });
-  const distinct = new Map(places.map((one) => [`${one.host.name}:${one.directory}`, one]));
+  const distinct = new Map(
+    places.map((destination) => [`${destination.host.name}:${destination.directory}`, destination]),
+  );
   for (const { host, directory } of distinct.values()) {
     const vars = { directory, namespace: scratchNamespace(release) };
     await runWatched(context, accessOf(host), "removing the copy", {

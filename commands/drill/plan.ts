@@ -20,7 +20,9 @@ const rawSockets = "NET_RAW";
 
 /** The containers of the pods that run all the time. A scheduled job is not started. */
 function startedContainers({ programs = [] }: Release): Container[] {
-  const leaders = programs.filter((one) => one.replicas > 0 && !("schedule" in one));
+  const leaders = programs.filter(
+    (container) => container.replicas > 0 && !("schedule" in container),
+  );
   return programs.filter(({ pod }) => leaders.some(({ name }) => name === pod));
 }
 
@@ -35,7 +37,9 @@ export function refusalOf(release: Release): string | undefined {
   if (containers.length === 0)
     return `${name} has no container that runs, so a drill would show nothing`;
   const reasons = containers.flatMap(({ name, capabilities }) => {
-    const risky = capabilities.add.filter((one) => ![...harmless, rawSockets].includes(one));
+    const risky = capabilities.add.filter(
+      (capability) => ![...harmless, rawSockets].includes(capability),
+    );
     return risky.length === 0 ? [] : `${name} has ${risky.join(", ")} in \`capabilities.add\``;
   });
   return reasons.length === 0
@@ -93,7 +97,7 @@ export function planCopy(
     if (container.devices.length > 0) notes.push(`${name} runs without its devices.`);
     if (container.hostNetwork) notes.push(`${name} runs without the host's network.`);
     const hasLocal = started.some(
-      ({ pod, volumes }) => pod === container.pod && volumes.some((one) => "local" in one),
+      ({ pod, volumes }) => pod === container.pod && volumes.some((volume) => "local" in volume),
     );
     return {
       ...container,
@@ -103,12 +107,14 @@ export function planCopy(
       devices: [],
       hostNetwork: false,
       capabilities: {
-        add: capabilities.add.filter((one) => one !== rawSockets),
+        add: capabilities.add.filter((capability) => capability !== rawSockets),
         drop: [...new Set([...capabilities.drop, rawSockets])],
       },
     };
   });
-  const idle = release.programs!.filter((one) => !started.includes(one)).map(({ name }) => name);
+  const idle = release
+    .programs!.filter((container) => !started.includes(container))
+    .map(({ name }) => name);
   if (idle.length > 0) notes.push(`Not started: ${idle.join(", ")}.`);
   const pages = release.pages.filter(({ service }) => started.some(({ name }) => name === service));
   return {

@@ -83,7 +83,7 @@ function renderPod(name: string, pod: Values, { release, shell, folders }: Copy)
   const { host, architecture, hostname, hostnameOverride, tolerations } = pod;
   const programs = fieldsOf(pod["programs"]);
   const containers = (names: unknown) =>
-    (names as string[]).map((one) => renderContainer(one, fieldsOf(programs[one])));
+    (names as string[]).map((name) => renderContainer(name, fieldsOf(programs[name])));
   const volumes = sortedEntries(fieldsOf(pod["volumes"])).map(([name, source]) => {
     const { path } = fieldsOf(fieldsOf(source)["hostPath"]);
     // In an empty folder, a database would start afresh and pass.

@@ -92,8 +92,9 @@ export async function askCopy(cluster: Cluster, copy: Release, { site, say }: Si
   if (copy.pages.length > 0) say("Asking the copy's web app.");
   const workers = withRole(site, "worker").map(accessOf);
   const responses = await awaitWebApps(cluster, workers, copy.namespace, backendsOf(site, copy));
-  for (const one of responses.filter(isAnswer)) say(`  The copy of ${describeResponse(one)}.`);
-  const failing = responses.filter((one) => !isAnswer(one)).map(describeResponse);
+  for (const response of responses.filter(isAnswer))
+    say(`  The copy of ${describeResponse(response)}.`);
+  const failing = responses.filter((response) => !isAnswer(response)).map(describeResponse);
   return failing.length === 0 ? undefined : `the copy of ${failing.join(", and ")}`;
 }
 
@@ -104,9 +105,10 @@ export async function runChecks(
   secrets: readonly string[],
   { site, say }: SiteContext,
 ): Promise<string | undefined> {
-  const { check: checks = {} } = site.backups?.releases?.find((one) => one.name === name) ?? {};
+  const { check: checks = {} } =
+    site.backups?.releases?.find((backup) => backup.name === name) ?? {};
   for (const [container, check] of Object.entries(checks)) {
-    const pod = programs!.find((one) => one.name === container)?.pod;
+    const pod = programs!.find((candidate) => candidate.name === container)?.pod;
     if (pod === undefined) continue;
     say(`Running \`check\` in ${container}.`);
     const given = { pod, container, script: check };

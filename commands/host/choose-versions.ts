@@ -19,7 +19,7 @@ import type { Backups } from "./backups";
 import { timeOf } from "./choose";
 import type { Choice, Replacement } from "./journal";
 import { replacesCluster } from "./plan";
-import { decides } from "../questions";
+import { confirm } from "../questions";
 import { isData } from "./transfers";
 
 /** What the state says about a release. */
@@ -71,7 +71,7 @@ export async function chooseVersions(
     const declared = sources.declared(release);
     const obstacle = await obstacleTo(release, recorded, sources);
     if (obstacle !== undefined) {
-      if (await decides(context, obstacle, `Start ${name} with the declared versions?`)) continue;
+      if (await confirm(context, obstacle, `Start ${name} with the declared versions?`)) continue;
       throw new UsageError(
         `Give ${name} the versions that its data belong to, and run this again.`,
       );
@@ -152,7 +152,7 @@ async function versionsOfData(
     const situation =
       `${name} was upgraded after its backup (${changes.join(", ")}). ${choice.volumes.join(", ")} will have the data of the ` +
       `older versions, and ${intact.map((volume) => volume.name).join(", ")} those of the newer ones.`;
-    return (await decides(context, situation, "Start it with the older versions?"))
+    return (await confirm(context, situation, "Start it with the older versions?"))
       ? recorded
       : present;
   }

@@ -10,7 +10,7 @@ import type { Dialogue } from "../run";
 import { table } from "../table";
 import { type Backups, doubtOf } from "./backups";
 import type { Choice, Replacement } from "./journal";
-import { decides } from "../questions";
+import { confirm } from "../questions";
 import {
   allClaims,
   archivedName,
@@ -154,7 +154,7 @@ const restoresIntact = (
   backup: Archive,
   context: Context,
 ) =>
-  decides(
+  confirm(
     context,
     `${release} gets ${lost.join(", ")} from the backup of ${describeTime(backup)}, and has newer, intact data in ${intact.join(", ")}. ` +
       "If these must be of the same time, restore them too; what they have now is kept beside them.",
@@ -173,7 +173,7 @@ async function confirmEmpty(
     ? `If the bucket has an older copy with them, go on, and then get them with \`${command("restore", "--fetch-copy --at TIME")}\` and \`--from-copy\`.`
     : "If you have the data elsewhere, copy them to their folders on the new machine, and run this again.";
   const situation = `The inventory has backups for ${names}, but none was found. ${advice}`;
-  if (!(await decides(context, situation, "Start them empty?")))
+  if (!(await confirm(context, situation, "Start them empty?")))
     throw new UsageError("Nothing was restored.");
 }
 
@@ -190,7 +190,7 @@ async function chooseAmong(
     ? `Otherwise it gets that of ${describeTime(sound)}.`
     : "There is no better one.";
   const situation = `The newest backup of ${release}, of ${newest.time}, ${doubtOf(newest)}. ${other}`;
-  if (await decides(context, situation, "Use the newest one?")) return newest;
+  if (await confirm(context, situation, "Use the newest one?")) return newest;
   if (sound !== undefined) return sound;
   throw new UsageError(
     `Nothing was restored. Put the data of ${release} on the machine yourself, or accept that backup, and run this again.`,

@@ -5,8 +5,8 @@ import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { Journal, Replacement } from "./journal";
-import { confirmEmptyRepositories } from "./judge";
-import { decides } from "../questions";
+import { confirmEmptyRepositories } from "./choose-sources";
+import { confirm } from "../questions";
 import { type HostFolder, isCopiedWith, labelOf, sourceOf, type Transfer } from "./transfers";
 
 /** What the hand-over does on the machines. Each step can be repeated. */
@@ -73,7 +73,7 @@ export async function giveUpFormer(
       ? "All its data are copied."
       : `These copies are not final, so they are set aside, and their volumes come from the backups: ${unfinished.map(({ folder }) => folder).join(", ")}.`;
   const situation = `The former ${name} does not answer at ${address}. If it can come back, switch it on, and run this again. ${consequence}`;
-  if (!(await decides(context, situation, "Is it off, and will it stay off?")))
+  if (!(await confirm(context, situation, "Is it off, and will it stay off?")))
     throw new UsageError(
       `Run this again when it answers, or give up with \`${command("host", "replace --abort")}\`.`,
     );

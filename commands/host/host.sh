@@ -9,7 +9,7 @@ notes_folder() { if [ -n "$claim" ]; then echo "${folder%/*}"; else echo "$folde
 
 has_files() { [ -n "$(find "$folder/" -ignore_readdir_race -name "$NOTES" -prune -o ! -type d -print -quit)" ]; }
 
-# Facts `content`, which is a `Content` of judge.ts; `filesystem`, the mount point that it is or would be on; and `leftovers`.
+# Facts `content`, which is a `Content` of choose-sources.ts; `filesystem`, the mount point that it is or would be on; and `leftovers`.
 describe_folder() {
   if [ -e "$(notes_folder)/unfinished" ]; then fact content unfinished
   elif [ ! -e "$folder" ]; then fact content missing

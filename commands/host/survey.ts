@@ -12,7 +12,7 @@ import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import type { SiteBackups } from "./backups";
 import type { DataPlan, Replacement } from "./journal";
-import { type Content, type Findings, judge } from "./judge";
+import { type Content, type Findings, chooseSources } from "./choose-sources";
 import { folderScript, hostScript, originOf } from "./script";
 import {
   type HostFolder,
@@ -80,7 +80,7 @@ export async function surveyData(
     hasFilesInBackup: (volume) =>
       backups.hasFiles(volume).catch(() => isConfiguredForBackup(site, volume)),
   };
-  const plan = await judge(transfers, findings, context);
+  const plan = await chooseSources(transfers, findings, context);
   const copies = await withRoom(plan.copies, optional, running, context);
 
   const leftBehind = running.map(({ name }) => {

@@ -8,10 +8,12 @@ import { type Note, shortList } from "./notes";
 export type Aliases = ReadonlyMap<string, Member>;
 
 const networkAliases = ({ service }: Member) =>
-  Object.values(service.networks ?? {}).flatMap((it) => it?.aliases ?? []);
+  Object.values(service.networks ?? {}).flatMap((network) => network?.aliases ?? []);
 
 export function aliasesOf(members: readonly Member[]): Aliases {
-  const links = members.flatMap(({ service }) => service.links ?? []).map((it) => it.split(":"));
+  const links = members
+    .flatMap(({ service }) => service.links ?? [])
+    .map((link) => link.split(":"));
   return new Map(
     members.flatMap((member) => {
       const { container_name, hostname } = member.service;
@@ -61,7 +63,7 @@ export function withoutAliases(
 export function textsOf(config: ContainerConfig): (readonly [place: string, text: string])[] {
   const { environment = {}, entrypoint = [], command = [], files = {}, healthcheck } = config;
   return [
-    ...Object.entries(environment).map(([name, it]) => [name, String(it)] as const),
+    ...Object.entries(environment).map(([name, value]) => [name, String(value)] as const),
     ["its command", [...entrypoint, ...command].join(" ")],
     ["its healthcheck", Array.isArray(healthcheck) ? healthcheck.join(" ") : ""],
     ...Object.entries(files),
@@ -128,12 +130,12 @@ function lostNames({ release, members, aliases }: NamesArgs): (readonly [RegExp,
         [hostPattern(alias), `${alias} no longer leads to that container; write ${name}`] as const,
     ),
     ...members.flatMap(({ name, service }) =>
-      Object.values(service.networks ?? {}).flatMap((it) =>
-        it?.ipv4_address
+      Object.values(service.networks ?? {}).flatMap((network) =>
+        network?.ipv4_address
           ? [
               [
-                whole(it.ipv4_address),
-                `${it.ipv4_address} was the address of ${name} in Docker; write its name, or the release's \`address\``,
+                whole(network.ipv4_address),
+                `${network.ipv4_address} was the address of ${name} in Docker; write its name, or the release's \`address\``,
               ] as const,
             ]
           : [],

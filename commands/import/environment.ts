@@ -21,7 +21,7 @@ export function variablesOf(
   project: Project,
   aliases: Aliases,
 ): Variables {
-  const declared = new Map(members.map((it) => [it, [...declaredBy(it, project)]]));
+  const declared = new Map(members.map((member) => [member, [...declaredBy(member, project)]]));
   const written = new Map(
     [...declared].map(([member, all]) => [
       member,
@@ -57,7 +57,7 @@ export function variablesOf(
   const unset = [...declared.values()]
     .flat()
     .flatMap(([name, value]) => (value === undefined ? [name] : []))
-    .sort((one, other) => Number(isSecretName(other)) - Number(isSecretName(one)));
+    .sort((left, right) => Number(isSecretName(right)) - Number(isSecretName(left)));
   const text = `left out, as in Compose, because .env gives them no value: ${shortList(unset)}`;
   return { secrets, environments, written, notes: unset.length ? [{ text, breaks: false }] : [] };
 }

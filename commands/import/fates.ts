@@ -17,7 +17,7 @@ export function renderFates(plan: ImportPlan, site: Site, old: OldPlace | undefi
     const { files = {}, tmpfs = {}, devices = [] } = plan.programs[program]!;
     const { volumes, pod } = release.programs!.find(({ name }) => name === program)!;
     const host = workerOf(site, release, { pod });
-    const volume = volumes.find((one) => one.mountPath === mountPath);
+    const volume = volumes.find((volume) => volume.mountPath === mountPath);
     if (volume === undefined) {
       if (mountPath in tmpfs) return ["tmpfs", "start empty"];
       if (source && devices.includes(source)) return [`device of ${host}`, "-"];

@@ -49,23 +49,25 @@ const onlyRead =
 const maxFiles = 20;
 const maxBytes = 32 * 1024;
 
-const overlap = (one: string, other: string) => isWithin(one, other) || isWithin(other, one);
+const overlap = (left: string, right: string) => isWithin(left, right) || isWithin(right, left);
 
 /** Whether no container writes to a folder, or to one in or around it. */
 const isUnwritten = (source: string, uses: readonly Use[], readPath: ReadPath) =>
   uses.every(
-    (it) =>
-      !overlap(it.source, source) ||
-      it.readOnly ||
-      onlyRead.test(it.target) ||
-      isReadAtInit(it, uses, readPath),
+    (use) =>
+      !overlap(use.source, source) ||
+      use.readOnly ||
+      onlyRead.test(use.target) ||
+      isReadAtInit(use, uses, readPath),
   );
 
 /** The container of another release that has a `path` in or around a folder. */
 export function userOf(folder: string, { releases }: Site) {
   return releases
     .flatMap(({ programs = [] }) => programs)
-    .find(({ volumes }) => volumes.some((it) => "path" in it && overlap(it.path, folder)));
+    .find(({ volumes }) =>
+      volumes.some((volume) => "path" in volume && overlap(volume.path, folder)),
+    );
 }
 
 /**
@@ -80,11 +82,11 @@ export function staysInPlace(
 ): boolean {
   if (isOutside(source, old) && workerAt(old, site)) return true;
   if (source.startsWith("/var/lib/docker/")) return false;
-  const related = uses.filter((it) => overlap(it.source, source));
+  const related = uses.filter((use) => overlap(use.source, source));
   if (related.every(({ readOnly }) => readOnly)) return true;
   const isShared = new Set(related.map(({ program }) => program)).size > 1;
   if (isRelative(source) && !source.startsWith(".."))
-    return isShared && related.some((it) => it.source !== source);
+    return isShared && related.some((use) => use.source !== source);
   return isShared || userOf(source, site) !== undefined || related.some(isLibrary);
 }
 
@@ -106,17 +108,17 @@ function isReadAtInit(
 ): boolean {
   const scripts = uses
     .filter(
-      (it) => it.program === program && it.target.includes("initdb.d") && isRelative(it.source),
+      (use) => use.program === program && use.target.includes("initdb.d") && isRelative(use.source),
     )
-    .flatMap((it) => [...(textsIn(it.source, readPath)?.values() ?? [])])
+    .flatMap((use) => [...(textsIn(use.source, readPath)?.values() ?? [])])
     .join("\n")
     .replace(/["']/g, "");
   if (scripts.replace(/>\s*/g, ">").includes(`>${target}/`)) return false;
-  const words = scripts.split(/[\s;<=()]+/).filter((it) => it.startsWith(`${target}/`));
+  const words = scripts.split(/[\s;<=()]+/).filter((word) => word.startsWith(`${target}/`));
   return words.some(
-    (it) =>
-      it.includes("*") ||
-      readPath(posix.join(source, posix.relative(target, it)))?.isFolder === false,
+    (word) =>
+      word.includes("*") ||
+      readPath(posix.join(source, posix.relative(target, word)))?.isFolder === false,
   );
 }
 

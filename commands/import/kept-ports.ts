@@ -40,15 +40,15 @@ export function isBehindLogin(
   port: Port,
   { members, variables }: KeptArgs,
 ): boolean {
-  return members.some((it) => {
-    if (it.pod !== pod || port.udp) return false;
-    const routes = routesOf(it.service);
-    if (!routes.some(({ guarded }) => guarded) && !headerLoginOf(it, variables)) return false;
+  return members.some((member) => {
+    if (member.pod !== pod || port.udp) return false;
+    const routes = routesOf(member.service);
+    if (!routes.some(({ guarded }) => guarded) && !headerLoginOf(member, variables)) return false;
     const isKnown = routes.length > 0 && routes.every((route) => route.port !== undefined);
     // The only port of an image is the one that a proxy uses.
     const mayBeWebApp =
-      mayBeHttp(port) || (port.target >= 10000 && publishedBy(it.service).length === 1);
-    return routedPorts(it.service).includes(port.target) || (!isKnown && mayBeWebApp);
+      mayBeHttp(port) || (port.target >= 10000 && publishedBy(member.service).length === 1);
+    return routedPorts(member.service).includes(port.target) || (!isKnown && mayBeWebApp);
   });
 }
 
@@ -77,7 +77,7 @@ export function planWebPorts(args: KeptArgs): WebPort[] {
   for (const member of members)
     for (const port of publishedBy(member.service)) {
       const { published, target, udp, local } = port;
-      const isRouted = pages.some((it) => it.service === member.name && it.port === target);
+      const isRouted = pages.some((page) => page.service === member.name && page.port === target);
       // Each of the machine's addresses may have a line.
       if (udp || !isRouted || published === undefined || (local && ports.has(published))) continue;
       ports.set(published, {

@@ -26,7 +26,9 @@ export function reportLeftOut({ service, note, warn }: Member, config: Container
   const hasDevices = Boolean(config.devices?.length);
   const others = (prefix: string, fields: object = {}, known: readonly string[]) =>
     Object.entries(fields)
-      .filter(([name, it]) => !known.includes(name) && !name.startsWith("x-") && it !== "false")
+      .filter(
+        ([name, value]) => !known.includes(name) && !name.startsWith("x-") && value !== "false",
+      )
       .map(([name]) => prefix + name);
   const labels = labelsOf(service).flatMap(([name]) => (pageLabel.test(name) ? [] : [name]));
   const ofProxy = labels.filter((name) => /^(traefik|caddy)/.test(name));
@@ -45,7 +47,8 @@ export function reportLeftOut({ service, note, warn }: Member, config: Container
   ];
   for (const reason of reasons) {
     const its = fields.filter(
-      (field) => !unneeded.test(field) && reasons.find(([it]) => it.test(field)) === reason,
+      (field) =>
+        !unneeded.test(field) && reasons.find(([pattern]) => pattern.test(field)) === reason,
     );
     if (its.length > 0) (reason[2] ? warn : note)(`without ${its.join(", ")}: ${reason[1]}`);
   }

@@ -92,7 +92,10 @@ export function membersOf(project: Project, report: (note: Note) => void): Membe
 function leaderOf({ network_mode: mode = "" }: Service, { file }: Project): string | undefined {
   const [, kind, name] = /^(service|container):(.+)$/.exec(mode) ?? [];
   if (kind !== "container") return name;
-  return Object.entries(file.services).find(([, it]) => it.container_name === name)?.[0] ?? name;
+  return (
+    Object.entries(file.services).find(([, service]) => service.container_name === name)?.[0] ??
+    name
+  );
 }
 
 const hasSource = (service: Service, project: Project) =>
@@ -100,7 +103,7 @@ const hasSource = (service: Service, project: Project) =>
 
 function isEnabled({ profiles = [] }: Service, { variables }: Project): boolean {
   const active = variables.get("COMPOSE_PROFILES")?.split(/ *, */) ?? [];
-  return profiles.length === 0 || [...profiles, "*"].some((it) => active.includes(it));
+  return profiles.length === 0 || [...profiles, "*"].some((profile) => active.includes(profile));
 }
 
 /** Images that do nothing but manage Docker. */
@@ -125,8 +128,11 @@ function unfitReason(key: string, project: Project): string | undefined {
     /^(node-exporter|cadvisor)$/.test(imageName(service))
   )
     return "it monitors one machine through host mounts; the site's own `monitoring` covers all hosts";
-  const waiting = Object.values(services).filter((it) => awaitsEnd(it, key));
-  if (waiting.length > 0 && !waiting.some((it) => hasSource(it, project) && isEnabled(it, project)))
+  const waiting = Object.values(services).filter((service) => awaitsEnd(service, key));
+  if (
+    waiting.length > 0 &&
+    !waiting.some((service) => hasSource(service, project) && isEnabled(service, project))
+  )
     return "it runs once, and only for services that are not imported";
   return undefined;
 }

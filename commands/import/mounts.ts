@@ -148,11 +148,11 @@ export class Mounts {
     const settings = source ? settingsIn(source, this.uses, this.args.project.readPath) : undefined;
     if (settings === undefined) return false;
     const inner = this.uses.filter(
-      (it) => it.program === member.name && it.target !== target && isWithin(it.target, target),
+      (use) => use.program === member.name && use.target !== target && isWithin(use.target, target),
     );
     for (const [path, text] of settings) {
       const place = posix.join(target, path);
-      if (inner.some((it) => isWithin(place, it.target))) continue;
+      if (inner.some((use) => isWithin(place, use.target))) continue;
       files[place] = this.hidden(posix.basename(path), text);
       if (text.startsWith("#!")) member.note(`${place} is no longer executable`);
     }
@@ -202,17 +202,17 @@ export class Mounts {
   /** @returns the volume's name, if several mounts share it */
   private claim(copy: Copy, { note }: Member): string | undefined {
     const { source } = copy;
-    const first = this.copies.find((it) => source && it.source === source) ?? copy;
+    const first = this.copies.find((copy) => source && copy.source === source) ?? copy;
     if (first === copy) this.copies.push(copy);
     if (source === undefined) return undefined;
-    const sources = this.uses.map((it) => it.source);
-    const outer = sources.find((it) => it !== source && isWithin(source, it));
+    const sources = this.uses.map((use) => use.source);
+    const outer = sources.find((other) => other !== source && isWithin(source, other));
     if (outer)
       note(
         `${source} is now a volume of its own, and no part of ${outer}; to keep it there, write a \`path\` for both`,
       );
     // No two releases may have the same name for a volume.
-    return sources.filter((it) => it === source).length > 1
+    return sources.filter((candidate) => candidate === source).length > 1
       ? claimName(`${this.args.release}-${first.program}`, first.mountPath)
       : undefined;
   }

@@ -29,7 +29,12 @@ export function reportShortNames({
         // nginx leaves all other names to the system's resolver, when it starts.
         const late =
           text.match(/\bset\s+\$[^;]*|_pass\s[^;]*\$[^;]*|\bserver\s[^;{]*\sresolve\b/g) ?? [];
-        if (late.some((it) => hostPattern(name).test(it) || it.split(/[\s"']+/).includes(name)))
+        if (
+          late.some(
+            (directive) =>
+              hostPattern(name).test(directive) || directive.split(/[\s"']+/).includes(name),
+          )
+        )
           member.warn(`in ${place}, ${name} must become ${full}, ${why}`);
       }
     }

@@ -24,20 +24,23 @@ const sourceOf = ({ service }: Member) => service.image ?? JSON.stringify(servic
  * @returns for each of the others, the member that it runs before
  */
 export function placeOneShots(members: readonly Member[]): Map<Member, Member> {
-  const unawaited = members.filter(({ key }) => !members.some((it) => awaitsEnd(it.service, key)));
-  const jobs = unawaited.filter((it) => seemsToEnd(it, members));
+  const unawaited = members.filter(
+    ({ key }) => !members.some((member) => awaitsEnd(member.service, key)),
+  );
+  const jobs = unawaited.filter((member) => seemsToEnd(member, members));
   const placed = new Map<Member, Member>();
   for (const job of jobs) {
     const needed = neededBy(job, members);
     // An init container that needs its own pod would wait for ever.
     const able = unawaited.filter(
-      (it) =>
-        !jobs.includes(it) &&
-        !needed.some(({ pod }) => pod === it.pod) &&
-        (dependsOn(it, job) || !isDatabase(it.service)),
+      (member) =>
+        !jobs.includes(member) &&
+        !needed.some(({ pod }) => pod === member.pod) &&
+        (dependsOn(member, job) || !isDatabase(member.service)),
     );
     const target =
-      able.find((it) => dependsOn(it, job)) ?? able.find((it) => sourceOf(it) === sourceOf(job));
+      able.find((member) => dependsOn(member, job)) ??
+      able.find((member) => sourceOf(member) === sourceOf(job));
     // With `on-failure`, it has succeeded at every `docker compose up`. Any other may fail once its work is done, and would
     // then keep the application from starting.
     const isRepeatable = policyOf(job.service).startsWith("on-failure");
@@ -76,14 +79,16 @@ function seemsToEnd(member: Member, members: readonly Member[]): boolean {
   const serves =
     [...ports, ...expose, ...routesOf(service)].length > 0 ||
     (check !== "NONE" && !disable) ||
-    members.some((it) => it.leader === name || waitsFor(it.service, key, "service_healthy"));
+    members.some(
+      (member) => member.leader === name || waitsFor(member.service, key, "service_healthy"),
+    );
   const command = commandOf(service).join(" ");
   if (serves || keepsRunning(member) || /sleep inf|tail -f|while (true|:)/i.test(command))
     return false;
   const standsOut = policyOf(service) !== "" && command !== "" && members.some(keepsRunning);
   return (
     (isNamedLikeJob(member) || standsOut) &&
-    !members.some((it) => it !== member && connects(it, member, members))
+    !members.some((other) => other !== member && connects(other, member, members))
   );
 }
 
@@ -91,19 +96,21 @@ function seemsToEnd(member: Member, members: readonly Member[]): boolean {
 function neededBy(job: Member, members: readonly Member[]): Member[] {
   // A Set is iterated to its end while it grows.
   const needed = new Set([job]);
-  for (const one of needed)
+  for (const member of needed)
     for (const other of members)
-      if (dependsOn(one, other) || connects(one, other, members)) needed.add(other);
+      if (dependsOn(member, other) || connects(member, other, members)) needed.add(other);
   return [...needed];
 }
 
 function connects({ service }: Member, to: Member, members: readonly Member[]): boolean {
   const names = [
     to.name,
-    ...[...aliasesOf(members)].flatMap(([name, it]) => (it === to ? [name] : [])),
+    ...[...aliasesOf(members)].flatMap(([name, member]) => (member === to ? [name] : [])),
   ];
-  const variables = Object.entries(service.environment ?? {}).map(([name, it]) => `${name}=${it}`);
+  const variables = Object.entries(service.environment ?? {}).map(
+    ([name, value]) => `${name}=${value}`,
+  );
   const text = [...commandOf(service), ...variables].join(" ");
-  const links = (service.links ?? []).map((it) => it.split(":")[0]);
+  const links = (service.links ?? []).map((link) => link.split(":")[0]);
   return links.includes(to.key) || names.some((name) => hostPattern(name).test(text));
 }

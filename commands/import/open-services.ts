@@ -29,7 +29,7 @@ export interface OpenArgs {
 export function reportOpenServices({ members, texts }: OpenArgs): void {
   for (const member of members) {
     const { name, service, runBefore, note } = member;
-    if (runBefore || keepsHostNetwork(service) || publishedBy(service).some((it) => !it.local))
+    if (runBefore || keepsHostNetwork(service) || publishedBy(service).some((port) => !port.local))
       continue;
     const routes = routesOf(service);
     if (routes.some(({ guarded }) => guarded))
@@ -42,7 +42,7 @@ export function reportOpenServices({ members, texts }: OpenArgs): void {
     ].join("\n");
     const locked = openUnless.find(([image]) => image.test(imageName(service)))?.[1];
     const isUsed = members
-      .filter((it) => it !== member)
+      .filter((other) => other !== member)
       .flatMap(texts)
       .some((text) => namesHost(text, name));
     const hasNone = locked

@@ -103,7 +103,7 @@ function webAppsOf(pages: readonly Page[], args: UrlArgs) {
     );
   const hadPort = (page: Page, { port }: Url) =>
     publishedBy(backend(page).service).some(
-      (it) => port && it.published === port && it.target === page.port,
+      (candidate) => port && candidate.published === port && candidate.target === page.port,
     );
   const published = members.flatMap(({ service }) => publishedBy(service));
   return {
@@ -116,7 +116,7 @@ function webAppsOf(pages: readonly Page[], args: UrlArgs) {
     },
     /** @returns undefined for the URL of a published port that is not a web app's */
     rewrite(url: Url, host: string): string | undefined {
-      const isPublished = url.port && published.some((it) => it.published === url.port);
+      const isPublished = url.port && published.some((port) => port.published === url.port);
       if (isPublished && !pages.some((page) => hadPort(page, url))) return undefined;
       const isCurrent = pages.some((page) => hostOf(page) === url.host);
       return `${url.scheme ? "https://" : ""}${isCurrent ? url.host : host}${url.rest}`;

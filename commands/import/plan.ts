@@ -85,8 +85,8 @@ export function planImport(args: ImportArgs): ImportPlan {
     };
   for (const member of members) {
     const config = programs[member.name]!;
-    const pod = members.filter((it) => it.pod === member.name);
-    const replicas = pod.some((it) => hasSecretInCommand(it, secrets))
+    const pod = members.filter((candidate) => candidate.pod === member.name);
+    const replicas = pod.some((member) => hasSecretInCommand(member, secrets))
       ? 0
       : Number(member.service.deploy?.replicas || 1);
     if (pod.length > 0 && replicas !== containerDefaults.replicas) config.replicas = replicas;
@@ -97,10 +97,11 @@ export function planImport(args: ImportArgs): ImportPlan {
     );
     const ports = portsOf(member, programs);
     config.ports = ports.filter(
-      (it) => !pages.some(({ service, port }) => service === member.name && port === it),
+      (candidate) =>
+        !pages.some(({ service, port }) => service === member.name && port === candidate),
     );
     // The default probe waits for one port, which a first-run wizard on another may have yet to open.
-    if (!config.sidecar && ports.filter((it) => typeof it === "number").length > 1)
+    if (!config.sidecar && ports.filter((port) => typeof port === "number").length > 1)
       config.healthcheck ??= "none";
     reportContainer(member, config);
     reportHeaderLogin(member, variables, args.site);
@@ -116,8 +117,10 @@ export function planImport(args: ImportArgs): ImportPlan {
   reportShortNames({ ...all, texts });
   if (!args.site.kubernetes?.networkPolicies) reportOpenServices({ members, texts: shown });
   const admissions = planAdmissions({ ...all, texts });
-  const unneeded = members.flatMap((it) => reportLeftOut(it, programs[it.name]!));
-  if (members.every((it) => namedPorts(it).length === 0 && !keepsHostNetwork(it.service)))
+  const unneeded = members.flatMap((member) => reportLeftOut(member, programs[member.name]!));
+  if (
+    members.every((member) => namedPorts(member).length === 0 && !keepsHostNetwork(member.service))
+  )
     notes.push({ text: "no container has a port, so nothing is published", breaks: false });
   return {
     release,
@@ -171,16 +174,18 @@ function hostOf(
   const workers = withRole(site, "worker");
   const [need] = pod.flatMap(({ devices = [], volumes = {}, network }) => [
     ...devices,
-    ...Object.values(volumes).flatMap((it) =>
-      typeof it === "object" && it.path && !isShared(it.path, site) ? [it.path] : [],
+    ...Object.values(volumes).flatMap((volume) =>
+      typeof volume === "object" && volume.path && !isShared(volume.path, site)
+        ? [volume.path]
+        : [],
     ),
     ...(network === hostNetwork ? ["its network"] : []),
   ]);
   if (need === undefined || workers.length < 2) return undefined;
   const known = workerAt(old, site) ?? userOf(need, site)?.host;
   const { name } =
-    workers.find((it) => it.name === known) ??
-    workers.find((it) => it.name === site.volumes?.defaultHost) ??
+    workers.find((host) => host.name === known) ??
+    workers.find((host) => host.name === site.volumes?.defaultHost) ??
     workers.find(({ facing, state }) => facing === "home" && state !== "offline") ??
     workers[0]!;
   if (name !== known)
@@ -194,8 +199,10 @@ function portsOf(member: Member, programs: ImportPlan["programs"]): (string | nu
   if (own.length === 0) return [];
   const texts = Object.values(programs).flatMap(
     ({ environment = {}, command = [], files = {} }) => [
-      ...Object.entries(environment).map(([name, it]) =>
-        name.endsWith("HOST") ? `${it}:${environment[name.replace(/HOST$/, "PORT")] ?? ""}` : it,
+      ...Object.entries(environment).map(([name, value]) =>
+        name.endsWith("HOST")
+          ? `${value}:${environment[name.replace(/HOST$/, "PORT")] ?? ""}`
+          : value,
       ),
       ...command,
       ...Object.values(files),
@@ -206,6 +213,6 @@ function portsOf(member: Member, programs: ImportPlan["programs"]): (string | nu
     .matchAll(new RegExp(`(?<![\\w.-])${member.name}:([1-9]\\d{1,4})(?![\\w.])`, "g"));
   const more = [...named]
     .map(([, port]) => Number(port))
-    .filter((it) => !own.includes(`${it}/udp`));
+    .filter((port) => !own.includes(`${port}/udp`));
   return [...new Set([...own, ...more])];
 }

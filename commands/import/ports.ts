@@ -44,7 +44,9 @@ export const keepsHostNetwork = (service: Service) =>
 
 /** The release of the site that exposes a TCP port. */
 export const releaseAt = (port: number, { releases }: Site) =>
-  releases.flatMap((it) => exposedPorts(it.name, it)).find((it) => it.port === port)?.release;
+  releases
+    .flatMap((release) => exposedPorts(release.name, release))
+    .find((candidate) => candidate.port === port)?.release;
 
 /** The error message for a published port that is already taken. */
 export function portFault({ key }: Member, port: Port, other: string, { fault }: Project): string {

@@ -32,7 +32,7 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
   const { project, site, isFree } = args;
   const address = freeAddress(members, site);
   const expose = args.webPorts
-    .filter((it) => "url" in it)
+    .filter((port) => "url" in port)
     .map(({ published: port, service, target }): Exposure => ({
       port,
       service,
@@ -43,21 +43,21 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
   const faults: string[] = [];
   const published = members
     .flatMap(({ service }) => publishedBy(service))
-    .map((it) => it.published);
+    .map((port) => port.published);
   const unused = (port: number): number =>
-    published.includes(port) || expose.some((it) => it.port === port) || !isFree(port)
+    published.includes(port) || expose.some((exposure) => exposure.port === port) || !isFree(port)
       ? unused(port < 1024 ? port + 8000 : (port % 65535) + 1)
       : port;
   for (const member of members) {
     const { name, service, note, warn } = member;
     const ports = openPorts(member, args);
     const isSites = (port: number) => !releaseAt(port, site) && !isFree(port);
-    const unfit = ports.filter((it) => it.udp || (it.published && isSites(it.published)));
-    const hadOne = Object.keys(service.networks ?? {}).some((it) =>
-      /vlan$/.test(project.file.networks?.[it]?.driver ?? ""),
+    const unfit = ports.filter((port) => port.udp || (port.published && isSites(port.published)));
+    const hadOne = Object.keys(service.networks ?? {}).some((network) =>
+      /vlan$/.test(project.file.networks?.[network]?.driver ?? ""),
     );
     const rival = addressed.find((other) =>
-      namedPorts(other).some((it) => namedPorts(member).includes(it)),
+      namedPorts(other).some((port) => namedPorts(member).includes(port)),
     );
     if (hadOne && namedPorts(member).length === 0)
       warn("without its own address: it names no ports; write its `ports` and an `address`");
@@ -85,24 +85,25 @@ export function planReach(members: readonly Member[], args: ReachArgs): Reach {
       warn(
         `without publishing ${shortList(unfit.map(describePort))}: UDP and the site's own ports need an \`address\`, and ${why}`,
       );
-    const exposed = ports.filter((it) => !unfit.includes(it));
+    const exposed = ports.filter((port) => !unfit.includes(port));
     if (exposed.length > 0)
       reportLostClients(
         member,
         exposed,
         "an `address` with `externalTrafficPolicy: Local` keeps them",
       );
-    for (const one of exposed) {
-      const port = one.published ?? unused(one.target);
+    for (const mapping of exposed) {
+      const port = mapping.published ?? unused(mapping.target);
       const other = releaseAt(port, site);
-      if (other) faults.push(portFault(member, one, `releases.${other}`, project));
-      if (one.published === undefined) note(`its port ${one.target} is published as ${port}`);
+      if (other) faults.push(portFault(member, mapping, `releases.${other}`, project));
+      if (mapping.published === undefined)
+        note(`its port ${mapping.target} is published as ${port}`);
       // IPv4 and IPv6 may have a line each.
-      if (expose.some((it) => it.port === port)) continue;
+      if (expose.some((exposure) => exposure.port === port)) continue;
       expose.push({
         port,
         service: name,
-        ...(port !== one.target && { servicePort: one.target }),
+        ...(port !== mapping.target && { servicePort: mapping.target }),
         ...(isWebPort(port) && { from: "home" }),
       });
     }
@@ -125,7 +126,7 @@ function localObstacle(
   if (new Set(addressed.map(({ pod }) => pod)).size > 1)
     return "`externalTrafficPolicy: Local` keeps them, but only at an `address` that leads to one container";
   const near = announcers(site.hosts, stemOf(address)!);
-  return withRole(site, "worker").some((it) => !near.includes(it))
+  return withRole(site, "worker").some((host) => !near.includes(host))
     ? "to keep them, write `externalTrafficPolicy: Local` and a `host` in the address's network"
     : undefined;
 }
@@ -139,7 +140,9 @@ function reportLostClients({ note, warn }: Member, ports: readonly Port[], advic
 
 /** Every port that a service names, each once and as the inventory has it. */
 export function namedPorts({ service }: Member): (string | number)[] {
-  const named = [...publishedBy(service), ...(service.expose ?? [])].filter((it) => !isDhcp(it));
+  const named = [...publishedBy(service), ...(service.expose ?? [])].filter(
+    (port) => !isDhcp(port),
+  );
   return [...new Set([...routedPorts(service), ...named.map(describePort)])];
 }
 
@@ -151,7 +154,7 @@ const unpublished = (target: number): Port => ({
 });
 
 const isRouted = (name: string, port: Port, pages: readonly Page[]) =>
-  pages.some((it) => it.service === name && it.port === describePort(port));
+  pages.some((page) => page.service === name && page.port === describePort(port));
 
 function reportLocalPorts(
   { name, service, note }: Member,
@@ -169,7 +172,7 @@ function openPorts(member: Member, args: ReachArgs): Port[] {
   if (keepsHostNetwork(service)) return [];
   const own = publishedBy(service);
   const routed = routedPorts(service)
-    .filter((target) => !own.some((it) => it.target === target && !it.local))
+    .filter((target) => !own.some((port) => port.target === target && !port.local))
     .map(unpublished);
   return [...own, ...routed].filter((port) => {
     if (isRouted(name, port, args.pages) || isBehindLogin(member, port, args)) return false;
@@ -185,8 +188,10 @@ function freeAddress(
   { kubernetes, releases }: Site,
 ): string | undefined {
   const free = addressesIn(kubernetes?.serviceAddresses ?? []).filter(
-    (it) => !releases.some(({ address }) => address === it),
+    (candidate) => !releases.some(({ address }) => address === candidate),
   );
   const old = members.flatMap(({ service }) => Object.values(service.networks ?? {}));
-  return free.find((address) => old.some((it) => it?.ipv4_address === address)) ?? free.at(-1);
+  return (
+    free.find((address) => old.some((network) => network?.ipv4_address === address)) ?? free.at(-1)
+  );
 }

@@ -23,7 +23,7 @@ export function readinessOf(
   if (check === undefined) return { hostname: given };
   const usesName = check.join(" ").search(hostPattern(member.name)) >= 0;
   const hostname = given ?? (usesName && hasOwnNetwork(member) ? member.name : undefined);
-  const ownNames = [...members.map((it) => [it.name, it] as const), ...aliases]
+  const ownNames = [...members.map((member) => [member.name, member] as const), ...aliases]
     .filter(([name, { pod }]) => pod === member.pod && name !== hostname)
     .map(([name]) => name);
   // An option and its value are separate arguments, so the pattern has to see them together.

@@ -20,7 +20,9 @@ export function renderRelease({ release, pages, reach, secrets, programs }: Impo
 export function renderAdmissions({ admissions }: ImportPlan, { releases }: Site): Edit[] {
   return [...new Set(admissions.map(({ server }) => server))].map((server) => {
     const former = releases.find(({ name }) => name === server)?.networkPolicy?.from ?? [];
-    const clients = admissions.filter((it) => it.server === server).map(({ client }) => client);
+    const clients = admissions
+      .filter((admission) => admission.server === server)
+      .map(({ client }) => client);
     return [["releases", server, "networkPolicy", "from"], [...new Set([...former, ...clients])]];
   });
 }
@@ -28,9 +30,12 @@ export function renderAdmissions({ admissions }: ImportPlan, { releases }: Site)
 function pruned(fields: object): object {
   return Object.fromEntries(
     Object.entries(fields)
-      .map(([name, it]: [string, unknown]) => [name, isMapping(it) ? pruned(it) : it] as const)
-      .filter(([, it]) =>
-        typeof it === "object" ? Object.keys(it!).length > 0 : it !== undefined,
+      .map(
+        ([name, value]: [string, unknown]) =>
+          [name, isMapping(value) ? pruned(value) : value] as const,
+      )
+      .filter(([, value]) =>
+        typeof value === "object" ? Object.keys(value!).length > 0 : value !== undefined,
       ),
   );
 }

@@ -103,9 +103,9 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
       () => !old,
       "HOST is the old machine, as your ssh knows it; /FOLDER is that of the Compose file there.",
     ),
-    ...hint((it) => it && /^~|\$\{/.test(it), "Write out ~ and variables as they are there."),
+    ...hint((path) => path && /^~|\$\{/.test(path), "Write out ~ and variables as they are there."),
     ...hint(
-      (it) => !it || it.startsWith("/var/lib/docker/"),
+      (path) => !path || path.startsWith("/var/lib/docker/"),
       "`docker inspect CONTAINER` there shows where each VOLUME is.",
     ),
     ...copies.map((copy) =>

@@ -16,9 +16,9 @@ export interface Route {
 
 /** Includes the Swarm labels under `deploy`. */
 export function labelsOf({ labels, deploy }: Service): (readonly [string, string])[] {
-  return Object.entries({ ...deploy?.labels, ...labels }).map(([name, it]) => [
+  return Object.entries({ ...deploy?.labels, ...labels }).map(([name, value]) => [
     name,
-    withoutGaps(it ?? ""),
+    withoutGaps(value ?? ""),
   ]);
 }
 
@@ -30,23 +30,26 @@ export const pageLabel =
 export function routesOf(service: Service): Route[] {
   const labels = labelsOf(service);
   const values = (pattern: RegExp) =>
-    labels.filter(([name]) => pattern.test(name)).map(([, it]) => it);
+    labels.filter(([name]) => pattern.test(name)).map(([, value]) => value);
   const label = (wanted: string) =>
     labels.find(([name]) => name.toLowerCase() === wanted.toLowerCase())?.[1];
   const numberIn = (text = "") => Number(/(\d+)\W*$/.exec(text)?.[1]) || undefined;
   const [usualPort] = values(/^(traefik\.(http\..*\.server\.)?port|caddy\.reverse_proxy)$/i);
-  const middlewares = values(/^traefik\.http\.routers\..*\.middlewares$/).flatMap((it) =>
-    it.split(","),
+  const middlewares = values(/^traefik\.http\.routers\..*\.middlewares$/).flatMap((list) =>
+    list.split(","),
   );
   // A middleware may be defined in another file, so only its name can show that it is harmless.
   const guarded =
     middlewares.some(
-      (it) => it && !/redirect|https|header|hsts|compress|gzip|prefix|strip/i.test(it),
+      (middleware) =>
+        middleware && !/redirect|https|header|hsts|compress|gzip|prefix|strip/i.test(middleware),
     ) ||
     values(
       /^(caddy|traefik)\..*(basic_?auth|forward_?auth|auth\.basic|whitelist|allowlist|remote_ip)/i,
     ).length > 0;
-  const strips = middlewares.some((it) => /strip/i.test(it)) || values(/\.stripprefix/i).length > 0;
+  const strips =
+    middlewares.some((middleware) => /strip/i.test(middleware)) ||
+    values(/\.stripprefix/i).length > 0;
   const rules = labels.filter(
     ([name]) =>
       label("traefik.enable") !== "false" &&
@@ -57,7 +60,7 @@ export function routesOf(service: Service): Route[] {
     const port = label(`traefik.http.services.${backend}.loadbalancer.server.port`) ?? usualPort;
     const host = /Host(?:\( *[`"]|:)([\w.-]*)/.exec(rule)?.[1] ?? "";
     const paths = [...rule.matchAll(/(?<!! *)Path(?:Prefix)?\([`"](\/[^`"]*?)\/?[`"]/g)];
-    return (paths.length > 0 ? paths.map(([, it]) => it) : ["/"]).map((path) => ({
+    return (paths.length > 0 ? paths.map(([, value]) => value) : ["/"]).map((path) => ({
       host,
       port: numberIn(port),
       path: path === "/" ? undefined : path,
@@ -68,6 +71,6 @@ export function routesOf(service: Service): Route[] {
     const host = /^(?:\w+:\/\/)?([\w.-]*)/.exec(caddy)![1]!;
     routes.push({ host, port: numberIn(usualPort), path: undefined });
   }
-  const distinct = new Map(routes.map((it) => [`${it.host}${it.path ?? ""}`, it]));
+  const distinct = new Map(routes.map((route) => [`${route.host}${route.path ?? ""}`, route]));
   return [...distinct.values()].map((route) => ({ ...route, strips, guarded }));
 }

@@ -77,7 +77,7 @@ export class Secrets {
       if (isSecret(name, value) && value.length > 3 && !open.includes(value))
         this.known.set(value, name);
     const any = [...this.known.keys()]
-      .sort((one, other) => other.length - one.length)
+      .sort((left, right) => right.length - left.length)
       .map((value) => value.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
     this.anyKnown = new RegExp(`(?<=^|[^\\w.-]|-p)(?:${any.join("|") || "(?!)"})(?![\\w.-])`, "g");
   }
@@ -88,7 +88,7 @@ export class Secrets {
     const own = gaps.length > 0 ? undefined : value;
     const isOneGap = gaps.length === 1 && withoutGaps(value!) === "";
     const stem = slug(isOneGap ? gaps[0]! : wanted).replace(/^(?![a-z])/, "secret-");
-    let name = [...this.taken].find(([, it]) => own !== undefined && it === own)?.[0] ?? stem;
+    let name = [...this.taken].find(([, taken]) => own !== undefined && taken === own)?.[0] ?? stem;
     for (let n = 2; this.taken.has(name) && this.taken.get(name) !== own; n += 1)
       name = `${stem}-${n}`;
     this.taken.set(name, own);
@@ -101,14 +101,16 @@ export class Secrets {
       return this.take(name, value);
     const parts = new RegExp(`${inUrl.source}|${this.anyKnown.source}`, "g");
     return withoutGaps(
-      value.replace(parts, (it) => this.take(this.known.get(it) ?? `${name}-password`, it)),
+      value.replace(parts, (password) =>
+        this.take(this.known.get(password) ?? `${name}-password`, password),
+      ),
     );
   }
 
   /** A text with its references replaced by their values. It is for searching, and must not be printed. */
   reveal(text: string): string {
     return [...this.taken].reduce(
-      (it, [name, value = ""]) => it.replaceAll(mentionOf(name), () => value),
+      (expanded, [name, value = ""]) => expanded.replaceAll(mentionOf(name), () => value),
       text,
     );
   }
@@ -119,7 +121,7 @@ export class Secrets {
     return (
       assignsSecret(text) ||
       withoutReferences(text).search(inUrl) >= 0 ||
-      [this.anyKnown, shortOption].some((it) => text.search(it) >= 0)
+      [this.anyKnown, shortOption].some((pattern) => text.search(pattern) >= 0)
     );
   }
 }

@@ -46,7 +46,7 @@ function serversOf(
 ): Admission[] {
   const isNamed = (name: string) =>
     !aliases.has(name) &&
-    !members.some((it) => it.name === name) &&
+    !members.some((member) => member.name === name) &&
     texts(member).some((text) => namesHost(text, name));
   const candidates = site.releases.flatMap(({ name: server, namespace, programs = [] }) =>
     programs.flatMap(({ name }) => {
@@ -56,7 +56,7 @@ function serversOf(
     }),
   );
   return [...new Set(candidates.map(({ host }) => host))].flatMap((host) => {
-    const meant = candidates.filter((it) => it.host === host);
+    const meant = candidates.filter((candidate) => candidate.host === host);
     const advice = `write ${meant.map(({ service }) => service).join(" or ")} for ${host}`;
     if (meant.length > 1) {
       member.warn(`${advice}, and add ${release} to that release's \`networkPolicy.from\``);
@@ -69,14 +69,18 @@ function serversOf(
 }
 
 function clientsOf(member: Member, { release, site, aliases }: SharedNetworkArgs): Admission[] {
-  const names = [member.name, ...[...aliases.keys()].filter((it) => aliases.get(it) === member)];
+  const names = [
+    member.name,
+    ...[...aliases.keys()].filter((alias) => aliases.get(alias) === member),
+  ];
   return site.releases.flatMap(({ name: client, programs = [] }) => {
     const texts = programs.flatMap(({ environment, files, entrypoint, command }) =>
       textsOf({ environment, files, command: [...entrypoint, ...command] }),
     );
     const host = names.find(
       (name) =>
-        !programs.some((it) => it.name === name) && texts.some((text) => namesHost(text, name)),
+        !programs.some((container) => container.name === name) &&
+        texts.some((text) => namesHost(text, name)),
     );
     if (host === undefined) return [];
     member.warn(

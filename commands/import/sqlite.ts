@@ -14,11 +14,13 @@ export function reportSqlite(
   { site, members }: { readonly site: Site; readonly members: readonly Member[] },
 ): void {
   if (site.nfs === undefined || site.storage !== undefined || site.volumes?.defaultHost) return;
-  const hasServer = members.some((it) => server.test(imageName(it.service)));
+  const hasServer = members.some((member) => server.test(imageName(member.service)));
   const hasSqlite =
     /sqlite/i.test(Object.entries(environment).join()) ||
     (usingSqlite.test(imageName(service)) && !hasServer);
-  const claims = Object.entries(volumes).filter(([, it]) => typeof it === "string" || it.size);
+  const claims = Object.entries(volumes).filter(
+    ([, volume]) => typeof volume === "string" || volume.size,
+  );
   if (hasSqlite && claims.length > 0)
     note(
       `its SQLite database is now on NFS, which many applications do not support; for a local disk, write \`local: true\` and a \`host\` for ${claims.map(([path]) => path).join(" or ")}`,

@@ -6,18 +6,19 @@ const vpnImage = /vpn|gluetun|wireguard|tailscale|nordlynx|zerotier|netbird/;
 
 /** Turns the services that run to their end into init containers. */
 export function withJobs(members: readonly Member[], release: string): Member[] {
-  const ranked = [...members].sort((one, other) => rank(one, release) - rank(other, release));
+  const ranked = [...members].sort((left, right) => rank(left, release) - rank(right, release));
   const placed = placeOneShots(ranked);
   const waiting = (job: Member) =>
-    members.filter((it) => awaitsEnd(it.service, job.key) || placed.get(job) === it);
+    members.filter((member) => awaitsEnd(member.service, job.key) || placed.get(job) === member);
   const isJob = (member: Member) => waiting(member).length > 0;
   const all = members.map((member) => {
     // A Set is iterated to its end while it grows.
     const later = new Set(waiting(member));
-    for (const one of later) if (isJob(one)) waiting(one).forEach((it) => later.add(it));
+    for (const member of later)
+      if (isJob(member)) waiting(member).forEach((member) => later.add(member));
     const [target, ...others] = [...later]
-      .filter((it) => !isJob(it))
-      .sort((one, other) => rank(one, release) - rank(other, release));
+      .filter((member) => !isJob(member))
+      .sort((left, right) => rank(left, release) - rank(right, release));
     if (target === undefined || members.some(({ leader }) => leader === member.name)) return member;
     member.note(`runs to its end whenever ${target.name} starts, so it must be safe to repeat`);
     const apart = others.filter(({ pod }) => pod !== target.pod).map(({ name }) => name);
@@ -26,7 +27,9 @@ export function withJobs(members: readonly Member[], release: string): Member[] 
     return asJob(member, target);
   });
   for (const job of all)
-    for (const next of all.filter((it) => it.runBefore && awaitsEnd(it.service, job.key)))
+    for (const next of all.filter(
+      (member) => member.runBefore && awaitsEnd(member.service, job.key),
+    ))
       if (next.runBefore === job.runBefore && next.name < job.name)
         job.warn(
           `runs after ${next.name}, because init containers run in name order; rename it to sort first`,

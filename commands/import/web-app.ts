@@ -49,7 +49,7 @@ function labelledPages({ members, site }: PagesArgs): Page[] {
       const { host, path, guarded } = route;
       const wanted = containerName(host.split(".")[0] || program);
       const known = names.get(host);
-      const isTaken = pages.some((it) => it.name === known && it.path === path);
+      const isTaken = pages.some((page) => page.name === known && page.path === path);
       const name = known && !isTaken ? known : freeName(wanted, site, pages);
       const page = {
         name,
@@ -105,7 +105,8 @@ function guessedPages(args: PagesArgs): Page[] {
       ...candidatesOf(args).flatMap(({ member, port }) => (member.name === name ? port : [])),
     ]
       .filter(
-        ({ target, udp }) => !udp && !pages.some((it) => it.service === name && it.port === target),
+        ({ target, udp }) =>
+          !udp && !pages.some((page) => page.service === name && page.port === target),
       )
       .map(({ target }) => `${target} of ${name}`),
   );
@@ -125,8 +126,8 @@ function candidatesOf(args: PagesArgs): { member: Member; port: Port }[] {
     // An external network is how a reverse proxy reaches it.
     const proxied = Object.keys(networks).some((name) => project.file.networks?.[name]?.external);
     const all = [...publishedBy(member.service), ...(proxied ? expose : [])];
-    const pod = members.filter((it) => it.pod === member.name);
-    const urls = members.flatMap((it) => ownUrls(it, args));
+    const pod = members.filter((candidate) => candidate.pod === member.name);
+    const urls = members.flatMap((member) => ownUrls(member, args));
     return all.filter(mayBeHttp).map((port) => {
       const merits = [
         !port.local,
@@ -141,12 +142,12 @@ function candidatesOf(args: PagesArgs): { member: Member; port: Port }[] {
       return { member, port, rank: parseInt(merits.map(Number).join(""), 2) };
     });
   });
-  return candidates.sort((one, other) => other.rank - one.rank);
+  return candidates.sort((left, right) => right.rank - left.rank);
 }
 
 function freeName(wanted: string, { releases, web }: Site, own: readonly Page[]): string {
   const taken = [...releases.flatMap(({ pages }) => pages), ...(web?.pages ?? []), ...own];
   let name = wanted;
-  for (let n = 2; taken.some((it) => it.name === name); n += 1) name = `${wanted}-${n}`;
+  for (let n = 2; taken.some((page) => page.name === name); n += 1) name = `${wanted}-${n}`;
   return name;
 }

@@ -51,7 +51,7 @@ export function parseMachine(text: string): Machine {
     throw new UsageError(
       `${name || address}: ${invalid} is unknown; ${didYouMean(invalid, known)}`,
     );
-  const architecture = architectures.find((one) => given.includes(one));
+  const architecture = architectures.find((architecture) => given.includes(architecture));
   return {
     name,
     address,

@@ -53,7 +53,7 @@ export async function chooseBackups(
     } catch (error) {
       const reason =
         error instanceof InventoryError
-          ? error.faults.map((one) => one.reason).join("\n")
+          ? error.faults.map((fault) => fault.reason).join("\n")
           : (error as Error).message;
       if (ask === undefined) throw new UsageError(`--backups: ${reason}`);
       say(reason);

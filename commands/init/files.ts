@@ -117,8 +117,8 @@ function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
 function withMonitoring(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.includes("monitoring"))) return machines;
   const name = dataHostOf(machines) ?? machines[0]!.name;
-  return machines.map((one) =>
-    one.name === name ? { ...one, roles: [...one.roles, "monitoring"] } : one,
+  return machines.map((machine) =>
+    machine.name === name ? { ...machine, roles: [...machine.roles, "monitoring"] } : machine,
   );
 }
 

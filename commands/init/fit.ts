@@ -56,6 +56,6 @@ export const fits = (machine: Candidate, roles: readonly string[]) =>
 
 /** Why machines cannot take their roles, a line each. */
 export const roleFaults = (machines: readonly Candidate[]): string[] =>
-  machines.flatMap((one) =>
-    lacksOf(one, one.host.roles).map((fault) => `${one.host.name} ${fault}`),
+  machines.flatMap((candidate) =>
+    lacksOf(candidate, candidate.host.roles).map((fault) => `${candidate.host.name} ${fault}`),
   );

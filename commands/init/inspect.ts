@@ -43,8 +43,8 @@ export async function inspect(
   // The default user of HOST=ADDRESS is root, as in the inventory.
   const user =
     given.user ?? (given.name && config.user === userInfo().username ? "root" : config.user);
-  const jump = earlier.find((one) =>
-    [one.given.address, one.access.host].includes(proxy?.replace(/^.*@|:\d+$/g, "") ?? ""),
+  const jump = earlier.find((machine) =>
+    [machine.given.address, machine.access.host].includes(proxy?.replace(/^.*@|:\d+$/g, "") ?? ""),
   )?.access;
   const route = {
     host: given.name || destination,

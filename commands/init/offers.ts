@@ -3,7 +3,7 @@ import { size } from "../../components/units";
 import { InventoryError } from "../../inventory/inventory-error";
 import { isPublic } from "../../inventory/network";
 import { UsageError } from "../command-line";
-import { decides } from "../questions";
+import { confirm } from "../questions";
 import type { Dialogue } from "../run";
 import type { InitArgs } from "./arguments";
 import type { NewHost } from "./files";
@@ -34,7 +34,7 @@ export async function acceptsCeph(
     ),
   ].join("\n");
   if (ceph === undefined && !yes && dialogue.ask)
-    return decides(dialogue, offer, "Use them for Ceph?");
+    return confirm(dialogue, offer, "Use them for Ceph?");
   dialogue.say(
     ceph ? offer : `${offer}\nThe site gets no Ceph, since that needs your answer or --ceph yes.`,
   );

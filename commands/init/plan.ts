@@ -37,7 +37,7 @@ export function parseFacts(output: string): Facts {
 /** Why a machine cannot be prepared. */
 export function unfitness(given: Machine, { architecture }: Facts): string | undefined {
   if (!architecture) return "has no dpkg; install Debian, Ubuntu or Raspberry Pi OS on it";
-  if (!architectures.some((one) => one === architecture))
+  if (!architectures.some((candidate) => candidate === architecture))
     return `has packages for ${architecture}; install a 64-bit system on it, for ${architectures.join(" or ")}`;
   return (given.architecture ?? architecture) === architecture
     ? undefined

@@ -42,9 +42,11 @@ export async function prepare(
       ? []
       : [`let the key ${identity?.name ?? ownKey} log in as ${host.user}`];
     say(
-      [`On ${host.name} (${host.address}):`, ...key, ...changes.map((one) => one.description)].join(
-        "\n  - ",
-      ),
+      [
+        `On ${host.name} (${host.address}):`,
+        ...key,
+        ...changes.map((change) => change.description),
+      ].join("\n  - "),
     );
   }
   if (!yes && !(await agreed(context, "make these changes"))) return false;

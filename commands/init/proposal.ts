@@ -27,25 +27,25 @@ export function proposeRoles<One extends Candidate>(machines: readonly One[]): (
     reason,
   });
   if (machines.some(({ host }) => host.roles.length > 0))
-    return machines.map((one) => assign(one, one.host.roles, "as written"));
+    return machines.map((machine) => assign(machine, machine.host.roles, "as written"));
 
-  const sturdy = machines.filter((one) => !isOnSdCard(one) && fits(one, both));
+  const sturdy = machines.filter((machine) => !isOnSdCard(machine) && fits(machine, both));
   if (sturdy.length >= 3)
-    return machines.map((one) =>
-      sturdy.slice(0, 3).includes(one)
-        ? assign(one, both, "one of three control planes, so that any one may fail")
-        : assign(one, ["worker"], "three control planes are enough"),
+    return machines.map((machine) =>
+      sturdy.slice(0, 3).includes(machine)
+        ? assign(machine, both, "one of three control planes, so that any one may fail")
+        : assign(machine, ["worker"], "three control planes are enough"),
     );
 
   const leader =
     sturdy[0] ??
-    machines.find((one) => fits(one, both)) ??
-    machines.find((one) => fits(one, ["control-plane"])) ??
+    machines.find((machine) => fits(machine, both)) ??
+    machines.find((machine) => fits(machine, ["control-plane"])) ??
     machines[0]!;
-  return machines.map((one) =>
-    one === leader
-      ? assign(one, ...leaderRoles(leader, machines.length))
-      : assign(one, ["worker"], whyOnlyWorker(one, machines.length)),
+  return machines.map((machine) =>
+    machine === leader
+      ? assign(machine, ...leaderRoles(leader, machines.length))
+      : assign(machine, ["worker"], whyOnlyWorker(machine, machines.length)),
   );
 }
 
@@ -75,9 +75,12 @@ export function withMonitoringWhereItFits<One extends Candidate>(
 ): One[] | undefined {
   if (machines.some(({ host }) => host.roles.includes("monitoring"))) return [...machines];
   const dataHost = dataHostOf(machines.map(({ host }) => host));
-  const roomy = machines.filter((one) => fits(one, [...one.host.roles, "monitoring"]));
+  const roomy = machines.filter((machine) => fits(machine, [...machine.host.roles, "monitoring"]));
   const chosen = roomy.find(({ host }) => host.name === dataHost) ?? roomy[0];
-  return chosen && machines.map((one) => (one === chosen ? withRole(one, "monitoring") : one));
+  return (
+    chosen &&
+    machines.map((machine) => (machine === chosen ? withRole(machine, "monitoring") : machine))
+  );
 }
 
 /** The machines that could be Ceph's storage hosts; none unless there are three. @param hasEmptyDisk by name */
@@ -86,21 +89,21 @@ export function storageCandidates<One extends Candidate>(
   hasEmptyDisk: (name: string) => boolean,
 ): One[] {
   const able = machines.filter(
-    (one) =>
-      hasEmptyDisk(one.host.name) &&
-      !isPublic(one.host.address) &&
-      fits(one, [...one.host.roles, "storage"]),
+    (machine) =>
+      hasEmptyDisk(machine.host.name) &&
+      !isPublic(machine.host.address) &&
+      fits(machine, [...machine.host.roles, "storage"]),
   );
   return able.length >= 3 ? able : [];
 }
 
 export function renderProposal(machines: readonly Proposed[]): string[] {
-  const rows = machines.map((one) => [
-    one.host.name,
-    size(memoryMiBOf(one.facts) * 2 ** 20),
-    isOnSdCard(one) ? "SD card" : "disk",
-    one.host.roles.join(", ") || "none",
-    one.reason,
+  const rows = machines.map((machine) => [
+    machine.host.name,
+    size(memoryMiBOf(machine.facts) * 2 ** 20),
+    isOnSdCard(machine) ? "SD card" : "disk",
+    machine.host.roles.join(", ") || "none",
+    machine.reason,
   ]);
   return table([["HOST", "MEMORY", "SYSTEM ON", "ROLES", "WHY"], ...rows]);
 }

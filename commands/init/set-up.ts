@@ -119,7 +119,9 @@ async function complete(
 ): Promise<NewSite> {
   const found = new Map<string, Found>(
     await Promise.all(
-      planned.map(async (one) => [one.host.name, await survey(one, pool, context)] as const),
+      planned.map(
+        async (machine) => [machine.host.name, await survey(machine, pool, context)] as const,
+      ),
     ),
   );
   const isProposed = args.machines.every(({ roles }) => roles.length === 0);
@@ -132,8 +134,11 @@ async function complete(
   }));
   const storing = (await acceptsCeph(args, disks, context)) ? able : [];
   const chosen = planned
-    .map((one) => (storing.includes(one) ? withRole(one, "storage") : one))
-    .map((one) => ({ ...one, host: completed(one.host, found.get(one.host.name)!) }));
+    .map((machine) => (storing.includes(machine) ? withRole(machine, "storage") : machine))
+    .map((machine) => ({
+      ...machine,
+      host: completed(machine.host, found.get(machine.host.name)!),
+    }));
   for (const { host } of isProposed ? [] : chosen)
     for (const disk of host.disks) context.say(`Ceph will use the disk ${disk} of ${host.name}.`);
   const hostsOf = (machines: readonly Inspected[]) => machines.map(({ host }) => host);

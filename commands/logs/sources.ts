@@ -23,8 +23,10 @@ function subjectOf(
   site: Site,
   name: string,
 ): { host: Host } | { namespace: string; container?: string } {
-  const host = site.hosts.find((one) => [one.name, `host/${one.name}`].includes(name));
-  const release = site.releases.find((one) => [one.name, `release/${one.name}`].includes(name));
+  const host = site.hosts.find((host) => [host.name, `host/${host.name}`].includes(name));
+  const release = site.releases.find((release) =>
+    [release.name, `release/${release.name}`].includes(name),
+  );
   if (host && release)
     throw new UsageError(
       `${name} is both a release and a host; write release/${name} or host/${name}`,
@@ -32,15 +34,15 @@ function subjectOf(
   if (host) return { host };
   if (release) return { namespace: release.namespace };
   const [, owner, container] = /^(?:release\/)?([^/]+)\/([a-z\d-]+)$/.exec(name) ?? [];
-  const { namespace, programs } = site.releases.find((one) => one.name === owner) ?? {};
+  const { namespace, programs } = site.releases.find((release) => release.name === owner) ?? {};
   if (namespace && container) {
     // The inventory names neither a chart's containers nor Croft's own.
-    const names = programs?.map((one) => `${owner}/${one.name}`);
+    const names = programs?.map((container) => `${owner}/${container.name}`);
     if (!names || names.includes(`${owner}/${container}`) || container.includes("--"))
       return { namespace, container };
     throw new UsageError(`${name} is not a container; ${didYouMean(name, names)}`);
   }
-  const known = [...site.releases, ...site.hosts].map((one) => one.name);
+  const known = [...site.releases, ...site.hosts].map((owner) => owner.name);
   throw new UsageError(`${name} is neither a release nor a host; ${didYouMean(name, known)}`);
 }
 

@@ -27,7 +27,7 @@ export function parseMaas(line: readonly string[]): MaasArgs {
   const { stack, values, positionals } = parseStackLine(line, yesOption);
   const { yes = false } = values;
   const [subcommand, ...hosts] = positionals;
-  const act = subcommand === undefined ? "roles" : acts.find((one) => one === subcommand);
+  const act = subcommand === undefined ? "roles" : acts.find((act) => act === subcommand);
   if (act === undefined)
     throw new UsageError(`${subcommand} is unknown; ${didYouMean(subcommand!, acts)}`);
   return { act, stack, hosts, yes };

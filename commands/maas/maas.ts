@@ -160,12 +160,12 @@ async function forEach(
   { say }: MaasContext,
   act: (known: Known) => Promise<string>,
 ): Promise<boolean> {
-  const done = known.map(async (one) => {
+  const done = known.map(async (machine) => {
     try {
-      say(`${one.host.name}: ${await act(one)}`);
+      say(`${machine.host.name}: ${await act(machine)}`);
       return true;
     } catch (error) {
-      say(`${one.host.name}: ${(error as Error).message}`);
+      say(`${machine.host.name}: ${(error as Error).message}`);
       return false;
     }
   });

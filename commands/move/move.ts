@@ -52,10 +52,12 @@ export async function move(
   const { say } = context;
   const { moves, leftShared } = await findMoves(stack, context);
   // It plans again with each Lease, since the operation that it has waited for may have changed the folders.
-  const next = moves.find(({ release }) => !leased.some((one) => one.release === release))?.release;
+  const next = moves.find(
+    ({ release }) => !leased.some((candidate) => candidate.release === release),
+  )?.release;
   if (next !== undefined)
-    return withLease({ name: "move", stack }, next, context, (one, leasedContext) =>
-      move(args, leasedContext, engine, [...leased, one]),
+    return withLease({ name: "move", stack }, next, context, (release, leasedContext) =>
+      move(args, leasedContext, engine, [...leased, release]),
     );
   if (moves.length === 0) {
     await removeBarriers(leftShared, context);
@@ -67,9 +69,9 @@ export async function move(
     say("A chart has `host` and `disk` beside its `chart`.");
     return true;
   }
-  const copies = moves.filter((one): one is Copy => one.from !== undefined);
+  const copies = moves.filter((move): move is Copy => move.from !== undefined);
   const stopping = leased.filter(({ release }) =>
-    moves.some((one) => one.restarts && one.release === release),
+    moves.some((move) => move.restarts && move.release === release),
   );
   const names = stopping.map(({ release }) => release.name);
   for (const { release } of stopping) await refuseUnkeptInRelease(release, context);
@@ -92,7 +94,7 @@ export async function move(
     if (names.length > 0) await engine.requireUnlocked();
     await whileAllStopped(stopping, moves, async () => {
       await copyRest(copies, pool, context);
-      for (const one of stopping) one.beginChange();
+      for (const release of stopping) release.beginChange();
       await switchOver(moves, context);
       if (names.length === 0) return;
       say(`Running \`pulumi up\` for ${names.join(", ")}.`);
@@ -101,12 +103,12 @@ export async function move(
   } finally {
     await pool.close();
   }
-  for (const one of moves) await step("end_move", one, one.to, context);
+  for (const move of moves) await step("end_move", move, move.to, context);
   await removeBarriers(leftShared, context);
-  for (const one of stopping) {
-    const problem = await one.awaitReady();
+  for (const release of stopping) {
+    const problem = await release.awaitReady();
     if (problem !== undefined)
-      throw new Error(`${one.release.name}: its data have moved, but ${problem}`);
+      throw new Error(`${release.release.name}: its data have moved, but ${problem}`);
   }
   say("Done. Run `npx croft up` for whatever else the inventory changes.");
   return true;
@@ -124,9 +126,9 @@ async function findMoves(stack: string, context: Context) {
   );
   const open = volumes.filter((volume) => !isSettled(volume, folders));
   const moves: Move[] = [];
-  for (const release of new Set(open.map((one) => one.release))) {
+  for (const release of new Set(open.map((volume) => volume.release))) {
     const current = await currentLocations(release, context);
-    for (const volume of open.filter((one) => one.release === release))
+    for (const volume of open.filter((volume) => volume.release === release))
       moves.push(...[planMove(volume, current.get(volume.claim), folders, stack) ?? []].flat());
   }
   const leftShared = open.filter(
@@ -199,9 +201,9 @@ async function copyRest(copies: readonly Copy[], pool: Pool, context: Context): 
 
 /** The source keeps its `data` until the destination has all of them, so an interruption never leaves a volume without. */
 async function switchOver(moves: readonly Move[], context: Context): Promise<void> {
-  for (const one of moves) {
-    if (one.from !== undefined) await step("accept_copy", one, one.to, context);
-    for (const location of one.aside) await step("set_aside", one, location, context);
+  for (const move of moves) {
+    if (move.from !== undefined) await step("accept_copy", move, move.to, context);
+    for (const location of move.aside) await step("set_aside", move, location, context);
   }
   const shared = moves.filter(({ to, aside }) => [to, ...aside].includes(sharedStorage));
   await refreshShared(

@@ -15,7 +15,7 @@ export function renderReport({ versions, ownCharts }: Report): string {
     return news === "" ? [] : [[finding.name, shortName(finding), finding.current, `-> ${news}`]];
   });
   const errors = [...new Set(versions.flatMap(({ error }) => error ?? []))].map((error) => {
-    const names = versions.filter((one) => one.error === error).map(({ name }) => name);
+    const names = versions.filter((finding) => finding.error === error).map(({ name }) => name);
     return `Could not check ${names.join(", ")}: ${error}`;
   });
   const uncompared = versions

@@ -28,13 +28,13 @@ export function planPatch(site: Site, surveys: readonly Survey[]): PatchPlan {
     unfinished ? -1 : (interruptions.length > 0 ? 3 : 0) + quorumsOf(site, host).length;
   const turns = due
     .filter(({ host }) => refusalOf(site, host) === undefined)
-    .map((one) => ({
-      ...one,
-      drains: drains(site, one.host),
-      interruptions: interruptionsOf(site, one.host),
-      paused: releasesPausedBy(site, one.host),
+    .map((survey) => ({
+      ...survey,
+      drains: drains(site, survey.host),
+      interruptions: interruptionsOf(site, survey.host),
+      paused: releasesPausedBy(site, survey.host),
     }))
-    .sort((one, other) => rank(one) - rank(other));
+    .sort((left, right) => rank(left) - rank(right));
   return { turns, refused: due.flatMap(({ host }) => refusalOf(site, host) ?? []) };
 }
 

@@ -88,7 +88,8 @@ async function drain(turn: Turn, degraded: readonly string[], context: TurnConte
     });
   }
   // The other pods of a paused release may need the one that cannot move, and waiting for them would only prolong the pause.
-  const isPaused = (text: string) => paused.some((one) => text.startsWith(`pod ${one.namespace}/`));
+  const isPaused = (text: string) =>
+    paused.some((release) => text.startsWith(`pod ${release.namespace}/`));
   const isMoving = ({ severity, text }: HealthProblem) =>
     severity === "starting" && !degraded.includes(text) && !isPaused(text);
   await waitOut(isMoving, MOVE_SECONDS, context);

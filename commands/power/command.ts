@@ -32,7 +32,7 @@ export function parsePower(line: readonly string[]): PowerArgs {
   const { stack, values, positionals } = parseStackLine(line, yesOption);
   const { yes = false } = values;
   const [verb = "", ...hosts] = positionals;
-  const act = acts.find((one) => one === verb);
+  const act = acts.find((act) => act === verb);
   if (act === undefined)
     throw new UsageError(
       verb === ""

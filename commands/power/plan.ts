@@ -18,7 +18,9 @@ export function planOff(site: Site, hosts: readonly Host[], entireSite: boolean)
   const stored = stages.findIndex((stage) => stage.some((host) => servesData(site, host)));
   const late = stored < 0 ? [] : stages.slice(stored + 1).flat();
   const disks = site.storage?.virtualDisks ?? [];
-  const writers = late.filter((one) => isNode(one) || disks.some(({ host }) => host === one.name));
+  const writers = late.filter(
+    (candidate) => isNode(candidate) || disks.some(({ host }) => host === candidate.name),
+  );
   return [
     ...(entireSite ? [] : podSteps("drain", site, hosts)),
     ...(hosts.some(isStorage) ? [{ act: "hold data" } as const] : []),

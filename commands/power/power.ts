@@ -92,7 +92,9 @@ async function pauseFailover(
   { site, session }: PowerContext,
 ): Promise<void> {
   if (site.storage?.failover === undefined) return;
-  const others = fencingHosts(site).filter(({ name }) => !cycled.some((one) => one.name === name));
+  const others = fencingHosts(site).filter(
+    ({ name }) => !cycled.some((host) => host.name === name),
+  );
   // A control plane that does not answer must not keep the owner from resetting a host.
   await Promise.allSettled(
     others.map((host) => session.run(accessOf(host), { text: `touch ${pauseFile}` })),

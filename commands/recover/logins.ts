@@ -32,7 +32,7 @@ export async function logIn(
   for (const depth of [...new Set(hosts.map(depthOf))].sort()) {
     const inspected: Inspected[] = [];
     const isPrepared = await withSession(context.env, async (_, pool) => {
-      for (const host of hosts.filter((one) => depthOf(one) === depth)) {
+      for (const host of hosts.filter((host) => depthOf(host) === depth)) {
         const access = accessOf(host);
         const { address } = access;
         context.say(`Logging in to ${host.name} (${address}).`);

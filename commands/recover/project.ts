@@ -18,7 +18,7 @@ import { dependenciesOf, packageRoot, stacksOf } from "../../inventory/project";
 import { passphraseVariable, pulumiOutput, usePassphrase } from "../pulumi-cli";
 import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";
-import { decides } from "../questions";
+import { confirm } from "../questions";
 import { sourceOf } from "../init/write";
 import { type SavedState, timeOf } from "../restore/saved-state";
 import { agreed, type CommandContext, onTerminal } from "../run";
@@ -92,7 +92,7 @@ async function isTrusted(draft: string, context: CommandContext): Promise<boolea
     "with your SSH keys and the stack's passphrase, and so with root on every host.\n" +
     `Before you answer, read its files in ${draft}: above all package.json, package-lock.json,\n` +
     "Pulumi.yaml, the program, the files that the inventory includes, and its addresses and host keys. Compare Croft's package with one that you trust.";
-  if (await decides(context, situation, "Run this unverified project?")) return true;
+  if (await confirm(context, situation, "Run this unverified project?")) return true;
   context.say("Nothing was run, and the files stay there. --at takes an earlier backup.");
   return false;
 }
@@ -102,7 +102,7 @@ function croftSource(project: string, running: string, say: CommandContext["say"
   const source = dependenciesOf(project)["croft"]!;
   if (!source.startsWith("file:")) return "";
   const path = source.slice("file:".length);
-  const found = [basename(path), path].find((one) => existsSync(resolve(project, one)));
+  const found = [basename(path), path].find((candidate) => existsSync(resolve(project, candidate)));
   if (found !== undefined) return `croft@file:${found}`;
   say(`warning: the backup lacks ${path}, so the project gets the Croft that is running.`);
   return `croft@${running}`;

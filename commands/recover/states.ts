@@ -35,7 +35,7 @@ export async function fetchState(
   context: CommandContext,
 ): Promise<SavedState | undefined> {
   const { env, say } = context;
-  const local: Shell = (one) => onTerminal(context, () => runLocally(one, env));
+  const local: Shell = (script) => onTerminal(context, () => runLocally(script, env));
   if ("repository" in source) return newestIn([source.repository], at, local, context);
   if ("bucket" in source) {
     const vars = await askForKeys("this workstation", source.bucket, context);
@@ -54,8 +54,8 @@ export async function fetchState(
   });
   if (access === undefined) return undefined;
   return withSession(env, async (session) => {
-    const remote: Shell = async (one) =>
-      (await session.run(access, one, { timeoutSeconds: TIMEOUT_SECONDS })).stdout;
+    const remote: Shell = async (script) =>
+      (await session.run(access, script, { timeoutSeconds: TIMEOUT_SECONDS })).stdout;
     const names = rows(await remote({ text: script("repository_names"), vars: { folder } }));
     if (names.length === 0)
       throw new UsageError(
@@ -124,9 +124,9 @@ const explain = ({ message }: Error) =>
     : message.trim();
 
 /** The script is on stdin, so that no process list shows its variables. */
-async function runLocally(one: Script, env: NodeJS.ProcessEnv): Promise<string> {
+async function runLocally(script: Script, env: NodeJS.ProcessEnv): Promise<string> {
   const child = spawn("sh", { env });
-  child.stdin.end(`{\n${renderVars(one)}${one.text}\n} </dev/null\n`);
+  child.stdin.end(`{\n${renderVars(script)}${script.text}\n} </dev/null\n`);
   const [stdout, stderr, [code]] = await Promise.all([
     text(child.stdout),
     text(child.stderr),

@@ -53,16 +53,16 @@ start_cluster() {
   sed "s/^\( *\)- etcd\$/&\n\1- $flag/" "$tmp/etcd.yaml" | put 0600 "$manifest"
   progress "starting etcd alone"
   systemctl start kubelet.service
-  await_pod etcd serves
+  await_pod etcd is_ready
   systemctl stop kubelet.service
   servers=$(running '(etcd|kube-apiserver)')
   cri stop --timeout 30 $servers >/dev/null
   put 0600 "$manifest" <"$tmp/etcd.yaml"
   progress "starting the cluster"
   systemctl start kubelet.service
-  await_pod etcd serves
+  await_pod etcd is_ready
   own_server
-  await_pod kube-apiserver serves
+  await_pod kube-apiserver is_ready
   # The snapshot has an older configuration for joins, perhaps without the encryption key. The next run uploads the present one.
   put 600 "$own/reconfiguring" </dev/null
 }

@@ -67,7 +67,7 @@ async function newestSnapshot(
   const { host } = plan;
   const all = await archivesOf(plan, context);
   const newest = chosen(host.name, all, at);
-  const candidates = all.filter((one) => lastOf([one], at));
+  const candidates = all.filter((archive) => lastOf([archive], at));
   const last = await lastWithSnapshot(newest.by, candidates, context);
   const found = candidates.find(({ name }) => name === last);
   if (found === undefined)

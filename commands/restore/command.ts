@@ -60,7 +60,7 @@ export function parseRestore(line: readonly string[]): RestoreArgs {
   const [host, path, ...more] =
     release === undefined
       ? positionals
-      : [undefined, ...positionals.map((one) => one.replace(/(?<=.)\/+$/, ""))];
+      : [undefined, ...positionals.map((positional) => positional.replace(/(?<=.)\/+$/, ""))];
   const ofRelease = (["skip-repository", "list"] as const).find((option) => values[option]);
   if (ofRelease && release === undefined)
     throw new UsageError(

@@ -30,14 +30,14 @@ export function parseCopies(listing: string): Copy[] {
     const isPart = (file: string) =>
       ["config", "README"].includes(file) ||
       Number(/^data\/\d+\/(\d+)$/.exec(file)?.[1]) <= Number(last);
-    const own = all.filter((one) => one.series === series && isPart(one.path));
+    const own = all.filter((copy) => copy.series === series && isPart(copy.path));
     return [
       {
         host: series.split("/")[0]!,
         series,
         time: `${day} ${clock.replaceAll(".", ":")}`,
         name: `${series.replace("/", "_")}_${last}`,
-        files: own.map((one) => one.path),
+        files: own.map((copy) => copy.path),
         bytes: own.reduce((sum, { bytes }) => sum + bytes, 0),
       },
     ];

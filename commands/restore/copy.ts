@@ -69,7 +69,7 @@ export async function fetchCopy(
   const all = await listCopies(stack, context);
   const plan = planCopy(context.site)!;
   // Throws with the times that there are.
-  chosen("the bucket", [...new Map(all.map((one) => [one.time, one])).values()], at);
+  chosen("the bucket", [...new Map(all.map((copy) => [copy.time, copy])).values()], at);
   const wanted = chooseCopies(plan, all, at);
   describeChoice(plan, all, at, say);
   const restored = restoredFolder(plan.folder);
@@ -135,7 +135,7 @@ function describeChoice(
     const copy = lastOf(own, at);
     if (copy === undefined) say(`${name}: no copy${at === undefined ? "" : ` of ${at}`}`);
     else say(`${name}: the copy of ${copy.time} UTC, ${size(copy.bytes)}`);
-    for (const { series, time, bytes } of new Map(own.map((one) => [one.series, one])).values())
+    for (const { series, time, bytes } of new Map(own.map((copy) => [copy.series, copy])).values())
       if (series !== copy?.series)
         say(`  --at "${time}" takes the last copy of another repository of it, ${size(bytes)}`);
   }

@@ -26,7 +26,9 @@ async function mountPaths(
   if (programs !== undefined)
     return programs
       .flatMap(({ volumes }) => volumes)
-      .filter((one) => ("path" in one ? one.path : one.claim) === volume.name)
+      .filter(
+        (candidate) => ("path" in candidate ? candidate.path : candidate.claim) === volume.name,
+      )
       .map(({ mountPath }) => mountPath);
   const access = !isHostPath(volume) && (await controlPlane(context));
   if (!access) return [];
@@ -76,7 +78,7 @@ export function otherMajorProblem(
       saved && declared && saved !== declared && dataMountOf(declared, environment, volumes)?.mount;
     if (
       volume &&
-      restored.some((one) => one.name === ("claim" in volume ? volume.claim : volume.path))
+      restored.some((folder) => folder.name === ("claim" in volume ? volume.claim : volume.path))
     )
       return (
         `the backup is of PostgreSQL ${saved}, and ${name} is declared with ${declared}. If that edit is not applied yet, undo it. ` +

@@ -43,10 +43,10 @@ export function describeGaps(all: readonly Checked[]): string | undefined {
 
 /** The files of a database fit only all together. @throws UsageError */
 export function refuseIncomplete(release: string, all: readonly Selection[]): void {
-  const one = all.find(({ isLive, unreadable }) => !isLive && unreadable !== undefined);
-  if (one !== undefined)
+  const selection = all.find(({ isLive, unreadable }) => !isLive && unreadable !== undefined);
+  if (selection !== undefined)
     throw new UsageError(
-      `Nothing was changed: the backup of ${one.name} is incomplete (${one.unreadable}). ${otherWays(release, one)}`,
+      `Nothing was changed: the backup of ${selection.name} is incomplete (${selection.unreadable}). ${otherWays(release, selection)}`,
     );
 }
 
@@ -62,7 +62,7 @@ export async function acceptsDamage(
 ): Promise<boolean> {
   const affected = all.filter(({ damaged = [] }) => damaged.length > 0);
   if (affected.length === 0) return true;
-  for (const one of affected) listDamaged(one, context);
+  for (const volume of affected) listDamaged(volume, context);
   const indivisible = affected.find(({ isLive, isFile }) => !isLive || isFile);
   if (indivisible !== undefined) {
     await discard(all, context);

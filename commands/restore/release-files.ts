@@ -21,8 +21,13 @@ async function open(args: ReleaseArgs, context: SiteContext) {
 export async function listFiles(args: ReleaseArgs, context: SiteContext): Promise<boolean> {
   const backup = await open(args, context);
   context.say(`The backup of ${backup.time} has:`);
-  for (const one of args.path === undefined ? backup.volumes.map(({ name }) => name) : [args.path])
-    for (const { bytes, time, path } of await filesOf(await select(backup, one, context), context))
+  for (const volume of args.path === undefined
+    ? backup.volumes.map(({ name }) => name)
+    : [args.path])
+    for (const { bytes, time, path } of await filesOf(
+      await select(backup, volume, context),
+      context,
+    ))
       context.say(
         `${size(bytes).padStart(8)}  ${time}  ${/\p{Cc}/u.test(path) ? JSON.stringify(path) : path}`,
       );

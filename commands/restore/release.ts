@@ -50,21 +50,21 @@ export async function planRestore(
 ): Promise<RestorePlan> {
   const mayBeEmpty = paths !== undefined;
   const { by, volumes } = backup;
-  const kept = volumes.filter((one) => !isHostPath(one)).map(({ name }) => name);
+  const kept = volumes.filter((volume) => !isHostPath(volume)).map(({ name }) => name);
   if (kept.length === 0 && volumes.length > 0 && !mayBeEmpty)
     throw new UsageError(
       `a \`path\` is restored only when it is named; add ${volumes.map(({ name }) => name).join(" or ")}`,
     );
   const present = await destinationsOf(release, by.host, stack, context);
   const owners = await otherOwners(release, context);
-  if (kept.length > 0 && kept.every((one) => one in owners) && !mayBeEmpty)
+  if (kept.length > 0 && kept.every((claim) => claim in owners) && !mayBeEmpty)
     throw new UsageError(
       `${release.name} has no volume of its own; restore ${[...new Set(Object.values(owners))].join(" or ")} instead`,
     );
   const all = await announce(
     release,
     backup,
-    [...kept.filter((one) => !(one in owners)), ...(paths ?? [])],
+    [...kept.filter((claim) => !(claim in owners)), ...(paths ?? [])],
     [
       ...present.filter(({ name }) => !(name in owners)),
       ...(await pathDestinations(release, backup, paths ?? [], context)),
@@ -112,7 +112,9 @@ async function planPart(
   const { name, by, selected } = selection;
   const destination = isHostPath(selection)
     ? destinationOfPath(site, release, name, by.host)
-    : (await destinationsOf(release, by.host, stack, context)).find((one) => one.name === name);
+    : (await destinationsOf(release, by.host, stack, context)).find(
+        (destination) => destination.name === name,
+      );
   if (destination === undefined || (destination.isNew && selected !== ""))
     throw new UsageError(
       `${release.name} does not mount ${name} at present; restore it into another folder with --to FOLDER`,
@@ -132,14 +134,14 @@ async function planPart(
   return { all: [restored], swap: (unpacked) => exchange(unpacked, context) };
 }
 
-function describe(one: Restored): string {
-  const path = one.name + one.selected;
-  if (one.isNew) return `  ${path} is restored to ${one.location}.`;
-  if (one.isFile)
+function describe(volume: Restored): string {
+  const path = volume.name + volume.selected;
+  if (volume.isNew) return `  ${path} is restored to ${volume.location}.`;
+  if (volume.isFile)
     return `  ${path} is replaced, together with any SQLite journal of it; what it has now is kept beside it.`;
-  if (keepsAdded(one))
+  if (keepsAdded(volume))
     return `  ${path} gets the files of the backup, and keeps its others; what they replace is kept.`;
-  return isIncremental(one)
+  return isIncremental(volume)
     ? `  ${path} gets the files that differ; what they replace, and all newer files, are moved beside it.`
     : `  ${path} is replaced; what it has now is kept beside it.`;
 }
@@ -197,7 +199,7 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
 
       let restored = await unpack(all, context);
       if (!(await acceptsDamage(name, restored, args.yes, context))) return false;
-      const volumes = all.map((one) => one.name);
+      const volumes = all.map((volume) => volume.name);
       await leased.whileStopped(volumes, async () => {
         restored = await catchUp(restored, context);
         leased.beginChange();
@@ -233,30 +235,34 @@ async function announce(
   const { name, namespace } = release;
   const { time } = backup;
   const { say } = context;
-  const present = destinations.map((one) => one.name);
+  const present = destinations.map((destination) => destination.name);
   const claims = kept.filter((claim) => present.includes(claim));
   if (claims.length === 0 && kept.length > 0)
     throw new UsageError(
       `${name} has none of the volumes that it had on ${time} (${kept.join(", ")}); declare them, and run \`npx croft up\` first`,
     );
   const paths = (release.programs ?? []).flatMap(({ volumes }) =>
-    volumes.flatMap((one) => ("path" in one ? one.path : [])),
+    volumes.flatMap((volume) => ("path" in volume ? volume.path : [])),
   );
   const others = (all: readonly string[]) =>
-    [...new Set(all)].filter((one) => !claims.includes(one));
+    [...new Set(all)].filter((claim) => !claims.includes(claim));
   const restored: Restored[] = [];
-  for (const one of destinations.filter((one) => claims.includes(one.name)))
-    restored.push({ ...(await select(backup, one.name, context)), ...one, namespace });
+  for (const destination of destinations.filter((destination) => claims.includes(destination.name)))
+    restored.push({
+      ...(await select(backup, destination.name, context)),
+      ...destination,
+      namespace,
+    });
   refuseIncomplete(name, restored);
   say(`${name} goes back to ${time}, and stops for a moment. Other releases keep running.`);
-  for (const one of restored) say(describe(one));
-  for (const one of others([...present, ...paths]))
+  for (const volume of restored) say(describe(volume));
+  for (const name of others([...present, ...paths]))
     say(
-      backup.volumes.some((volume) => volume.name === one)
-        ? `  ${one} stays as it is, since a \`path\` is restored only when it is named.`
-        : `  ${one} is not in the backup, and stays as it is.`,
+      backup.volumes.some((volume) => volume.name === name)
+        ? `  ${name} stays as it is, since a \`path\` is restored only when it is named.`
+        : `  ${name} is not in the backup, and stays as it is.`,
     );
-  for (const one of others(kept))
-    say(`  ${one} is no longer a volume of ${name}, and is left out.`);
+  for (const claim of others(kept))
+    say(`  ${claim} is no longer a volume of ${name}, and is left out.`);
   return restored;
 }

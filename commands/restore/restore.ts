@@ -71,9 +71,9 @@ export async function restore(args: RestoreArgs, context: SiteContext): Promise<
   if (release !== undefined) return restoreRelease({ ...args, release }, context);
   if (args.cluster) return restoreCluster(args, plans, context);
   if (host === undefined) return listAll(plans, context);
-  const plan = plans.find((one) => one.host.name === host);
+  const plan = plans.find((plan) => plan.host.name === host);
   if (plan === undefined) {
-    const names = plans.map((one) => one.host.name);
+    const names = plans.map((plan) => plan.host.name);
     throw new UsageError(`there are no backups of ${host}; ${didYouMean(host, names)}`);
   }
   const archives = await archivesOf(plan, context);

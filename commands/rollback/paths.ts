@@ -25,7 +25,7 @@ export async function pathsToRestore(
     "path" in mount ? mount.path : [],
   );
   const paths = backup.volumes
-    .filter((one) => isHostPath(one) && !one.isLive && mounted.includes(one.name))
+    .filter((volume) => isHostPath(volume) && !volume.isLive && mounted.includes(volume.name))
     .map(({ name }) => name);
   if (paths.length === 0 || withPaths !== undefined) return withPaths ? paths : [];
   const named = paths.join(" and ");

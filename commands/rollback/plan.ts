@@ -60,7 +60,7 @@ function editByHand(
     return version === undefined
       ? `remove releases.${name}.${key} from the inventory`
       : `set releases.${name}.${key} to ${JSON.stringify(version)} in the inventory`;
-  const container = programs.find((one) => one.name === key);
+  const container = programs.find((container) => container.name === key);
   if (container === undefined)
     return `declare the container ${key} in releases.${name} again, which ran ${version!.split("@")[0]}`;
   if (isBuiltImage(version!) === (container.build !== undefined)) return undefined;

@@ -149,7 +149,7 @@ async function restoreAndRevert(
   const note = (restored: string) =>
     writeRecord(cluster, named, { from: versions, images, answered: [], restored });
   await leased.whileStopped(
-    restored.map((one) => one.name),
+    restored.map((volume) => volume.name),
     async () => {
       restored = await catchUp(restored, context);
       leased.beginChange();
@@ -226,7 +226,7 @@ async function reportWebApps(release: Release, cluster: Cluster, { site, say }: 
     release.namespace,
     backendsOf(site, release),
   );
-  const failing = responses.filter((one) => !isAnswer(one)).map(describeResponse);
+  const failing = responses.filter((response) => !isAnswer(response)).map(describeResponse);
   say(
     failing.length === 0
       ? `${release.name}: rolled back`

@@ -39,12 +39,12 @@ export function projectVersions(stack: string, context: CommandContext & SiteCon
   process.chdir(project);
   const sources = loadArtifacts(site);
   const { registries } = new Published(loginsOfStacks(context));
-  const architectures = [...new Set(withRole(site, "worker").map((one) => one.architecture))];
+  const architectures = [...new Set(withRole(site, "worker").map((host) => host.architecture))];
 
   /** The versions that the inventory and the lock file declare. */
   function declared({ name, chart, values }: Release): Versions {
     if (chart !== undefined) return versionsOf(chartMetadata(chart), values);
-    const { programs = [] } = site.releases.find((one) => one.name === name)!;
+    const { programs = [] } = site.releases.find((release) => release.name === name)!;
     return imagesOf(renderContainers(programs, renderContextOf(site, sources)));
   }
 
@@ -77,7 +77,7 @@ export function projectVersions(stack: string, context: CommandContext & SiteCon
       say(`  ${image.repository} cannot be read, so only the digest of ${container} is locked.`);
       return architectures.map((architecture) => ({ architecture, sha256 }));
     });
-    const rows = facts.map((one): LockRow => ({ ...rowOf(image), ...one }));
+    const rows = facts.map((fact): LockRow => ({ ...rowOf(image), ...fact }));
     return { version, rows, notes: [] };
   }
 

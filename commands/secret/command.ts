@@ -86,20 +86,20 @@ async function work({ stack, action, name }: SecretArgs, given: CommandContext):
     config[key]!.secret ? key.replace(/^croft:/, "") : [],
   );
   const names = [...new Set([...declared.keys(), ...stored])].sort();
-  const settingOf = (one: string) => declared.get(one) ?? one;
+  const settingOf = (name: string) => declared.get(name) ?? name;
   if (action === "list") {
-    const stateOf = (one: string) => {
-      if (ofProgram.includes(one)) return "from the program";
-      if (settingOf(one) === seedSetting) return "generated";
-      return configKeyOf(one) in config ? "set" : "missing";
+    const stateOf = (secret: string) => {
+      if (ofProgram.includes(secret)) return "from the program";
+      if (settingOf(secret) === seedSetting) return "generated";
+      return configKeyOf(secret) in config ? "set" : "missing";
     };
     context.say(
-      table([["SECRET", "STATE"], ...names.map((one) => [one, stateOf(one)])]).join("\n"),
+      table([["SECRET", "STATE"], ...names.map((name) => [name, stateOf(name)])]).join("\n"),
     );
     return true;
   }
   const known = [
-    ...new Set([...names, ...Object.keys(stackSecrets).filter((one) => !/[A-Z]$/.test(one))]),
+    ...new Set([...names, ...Object.keys(stackSecrets).filter((secret) => !/[A-Z]$/.test(secret))]),
   ];
   if (!known.includes(name) && !/^lego:[A-Z\d_]+$/.test(name))
     throw new UsageError(

@@ -153,7 +153,7 @@ export function hostProblems({ host, answers }: HostAnswers, survey: Survey): Pr
       `apt cannot list its updates: ${rows(updates.stderr).at(-1) ?? `exit code ${updates.code}`}`,
       "`apt-get -s upgrade` there says more.",
     );
-  return found.map((one) => ({ subject: host.name, ...one }));
+  return found.map((problem) => ({ subject: host.name, ...problem }));
 }
 
 /** "3 minutes behind"; undefined if it is near enough. */

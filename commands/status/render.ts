@@ -52,10 +52,13 @@ function exposureLines({ exposure }: Report): string[] {
 /** What several subjects have is said once. */
 function merged(attention: readonly Attention[]): Attention[] {
   const groups = new Map<string, Attention>();
-  for (const one of attention) {
-    const key = `${one.problem}\n${one.advice}`;
+  for (const problem of attention) {
+    const key = `${problem.problem}\n${problem.advice}`;
     const before = groups.get(key);
-    groups.set(key, before ? { ...one, subject: `${before.subject}, ${one.subject}` } : one);
+    groups.set(
+      key,
+      before ? { ...problem, subject: `${before.subject}, ${problem.subject}` } : problem,
+    );
   }
   return [...groups.values()];
 }

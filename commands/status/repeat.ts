@@ -22,7 +22,7 @@ type Ask = (
 export async function repeatTimeouts(survey: Survey, ask: Ask): Promise<Survey> {
   const probes = timeoutsOf(survey);
   if (probes.length === 0) return survey;
-  const probesOf = (host: Host) => probes.filter((one) => one.host === host);
+  const probesOf = (host: Host) => probes.filter((probe) => probe.host === host);
   const questionsOf = (host: Host) => {
     const all = planQuestions(survey.site, host);
     return Object.fromEntries(probesOf(host).map(({ question }) => [question, all[question]!]));

@@ -120,7 +120,7 @@ export function reportOf(survey: Survey): Report {
     time: now.toISOString(),
     attention: [
       ...outages(survey),
-      ...answered.flatMap((one) => hostProblems(one, survey)),
+      ...answered.flatMap((reply) => hostProblems(reply, survey)),
       ...layers.flatMap(({ attention }) => attention),
       ...verdictOf("hazards", hazardsOf, survey).problems,
       ...upkeep(hosts, stack),

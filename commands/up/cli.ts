@@ -21,7 +21,7 @@ export async function ensurePulumi({ env, say }: CommandContext): Promise<void> 
   if (path.includes(folder)) return;
   const own = [".local/bin", "bin"]
     .map((name) => `${env["HOME"]}/${name}`)
-    .find((one) => path.includes(one));
+    .find((candidate) => path.includes(candidate));
   if (own === undefined) return say(`To run \`pulumi\` yourself, add ${folder} to your PATH.`);
   mkdirSync(own, { recursive: true });
   // At most a dangling link.

@@ -41,7 +41,7 @@ function parse(line: readonly string[], own: typeof yesOption | Record<string, n
     throw new UsageError("write --stack before `--`");
   if (
     positionals.length > 0 &&
-    options.some((one) => /^(-t|-p|--(target|exclude|parallel))/.test(one))
+    options.some((option) => /^(-t|-p|--(target|exclude|parallel))/.test(option))
   )
     throw new UsageError(
       "name either releases or Pulumi's targets, and leave out --parallel with releases",

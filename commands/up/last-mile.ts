@@ -89,7 +89,7 @@ function wasExplained(site: Site, authority: string | undefined, project: string
 function authorityIn(state: string): string | undefined {
   return resourcesIn(state)
     .map(({ outputs }) => outputs?.["webAuthority"])
-    .find((one) => typeof one === "string");
+    .find((output) => typeof output === "string");
 }
 
 /** Why a request with a verified certificate fails; undefined if it does not. */

@@ -32,7 +32,7 @@ export async function lockedSite(stack: string, context: CommandContext): Promis
   );
   // What is missing may belong to another stack. Pulumi reports the faults that locking cannot correct.
   if (!isComplete && !isLocked(site)) throw new UsageError(problems.join("\n"));
-  for (const line of problems.filter((one) => one.startsWith("warning: "))) say(line);
+  for (const line of problems.filter((problem) => problem.startsWith("warning: "))) say(line);
   say(summary);
   return site;
 }
@@ -48,6 +48,7 @@ function isLocked(site: Site): boolean {
 function areChartsLocked(site: Site, project: string): boolean {
   const sources = loadArtifacts(site);
   return withRenderedCharts(site, project).releases.every(
-    (one) => one.rendering?.failure !== missingHelm && unlockedImages(sources, one).length === 0,
+    (release) =>
+      release.rendering?.failure !== missingHelm && unlockedImages(sources, release).length === 0,
   );
 }

@@ -29,7 +29,7 @@ export async function printSummary(
     "--json",
     "--color",
     "never",
-    ...options.filter((one) => one !== "--yes"),
+    ...options.filter((option) => option !== "--yes"),
   ];
   const variables = { PULUMI_ENABLE_STREAMING_JSON_PREVIEW: "true" };
   // Pulumi has to get Ctrl-C.

@@ -52,7 +52,7 @@ export async function ensureStack(
 ): Promise<NodeJS.ProcessEnv> {
   // A misspelt name must not become a stack.
   readInventory(context.project, stack);
-  const existing = stacksOf(context.project).find((one) => wasCreated(one, context));
+  const existing = stacksOf(context.project).find((candidate) => wasCreated(candidate, context));
   if (existing !== undefined && !hasBackend(context))
     throw new UsageError(
       `Pulumi is not logged in; run \`pulumi login\` with the backend that has the stack ${existing}`,

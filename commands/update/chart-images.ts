@@ -18,8 +18,8 @@ export async function withRenderedImages(
 ): Promise<Locked> {
   const { version } = locked;
   if (!("chart" in version)) return locked;
-  const releases = site.releases.map((one) =>
-    one.name === version.release ? { ...one, chart: chartFile(version.chart) } : one,
+  const releases = site.releases.map((release) =>
+    release.name === version.release ? { ...release, chart: chartFile(version.chart) } : release,
   );
   const release = withRenderedCharts({ ...site, releases }, project).releases.find(
     ({ name }) => name === version.release,

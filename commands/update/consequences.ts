@@ -13,21 +13,22 @@ export function consequencesOf(
 ): { faults: string[]; warnings: string[] } {
   const images = changes.flatMap(({ version }) => ("image" in version ? [version] : []));
   const newImage = (release: string, container: string) =>
-    images.find((one) => one.release === release && one.container === container)?.image;
+    images.find((image) => image.release === release && image.container === container)?.image;
   const layouts = changes.flatMap(({ version }) => ("layout" in version ? [version] : []));
   const newPath = (release: string, container: string, path: string) =>
     layouts.find(
-      (one) => one.release === release && one.container === container && one.layout.from === path,
+      (layout) =>
+        layout.release === release && layout.container === container && layout.layout.from === path,
     )?.layout.to ?? path;
   const releases = site.releases.map((release) => ({
     ...release,
     ...(release.programs && {
-      programs: release.programs.map((one) => ({
-        ...one,
-        image: newImage(release.name, one.name) ?? one.image,
-        volumes: one.volumes.map((volume) => ({
+      programs: release.programs.map((container) => ({
+        ...container,
+        image: newImage(release.name, container.name) ?? container.image,
+        volumes: container.volumes.map((volume) => ({
           ...volume,
-          mountPath: newPath(release.name, one.name, volume.mountPath),
+          mountPath: newPath(release.name, container.name, volume.mountPath),
         })),
       })),
     }),
@@ -38,13 +39,16 @@ export function consequencesOf(
   );
   const added = (find: (site: Site, sources: ArtifactSources) => string[]) => {
     const before = find(site, sources);
-    return find({ ...site, releases }, { ...sources, lock }).filter((it) => !before.includes(it));
+    return find({ ...site, releases }, { ...sources, lock }).filter(
+      (warning) => !before.includes(warning),
+    );
   };
   // A worker or cron container shares its data with the application.
   const leftBehind = site.releases.flatMap(({ name: release, programs = [] }) =>
     programs.flatMap(({ name, image }) => {
       const twin = programs.find(
-        (one) => newImage(release, one.name) && taggedImage(one.image) === taggedImage(image),
+        (container) =>
+          newImage(release, container.name) && taggedImage(container.image) === taggedImage(image),
       );
       return twin === undefined || newImage(release, name)
         ? []

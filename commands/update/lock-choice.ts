@@ -54,12 +54,12 @@ async function lockImage(
     pinned !== sha256 &&
     (lockedImage(sources, tagged).some(({ ofChart }) => ofChart) ||
       otherImages.some(
-        (one) => one.sha256 === undefined && taggedImage(one) === taggedImage(tagged),
+        (image) => image.sha256 === undefined && taggedImage(image) === taggedImage(tagged),
       ));
   const image = old.sha256 !== undefined || wouldMoveOthers ? { ...tagged, sha256 } : tagged;
   return {
     version: { release, container, image },
-    rows: facts.map((one) => ({ ...rowOf(image), ...one })),
+    rows: facts.map((platform) => ({ ...rowOf(image), ...platform })),
     notes:
       wouldMoveOthers && old.sha256 === undefined
         ? [

@@ -130,8 +130,8 @@ function layoutChanges(
     if (!("path" in rest) && name !== claimName(container, to)) return { ...rest, name };
     return Object.keys(rest).join() === "size" ? rest["size"] : rest;
   };
-  const volumes = Object.entries(mappingAt("volumes")).map(([path, one]) =>
-    path === from ? [to, moved(one)] : [path, one],
+  const volumes = Object.entries(mappingAt("volumes")).map(([path, volume]) =>
+    path === from ? [to, moved(volume)] : [path, volume],
   );
   const environment = mappingAt("environment");
   const edits: Edit[] = from === to ? [] : [[[...at, "volumes"], Object.fromEntries(volumes)]];
@@ -147,7 +147,7 @@ const valueIn = ({ data }: Layer, path: Path) => valueAt(data, path);
 
 /** The text whose value counts: an overlay comes last, and replaces the inventory's. */
 function holderOf(texts: readonly Layer[], path: Path): Layer | undefined {
-  return texts.findLast((one) => valueIn(one, path) !== undefined);
+  return texts.findLast((layer) => valueIn(layer, path) !== undefined);
 }
 
 function changeAt(texts: readonly Layer[], path: Path, change: (old: unknown) => unknown): Change {

@@ -55,7 +55,7 @@ export function planReleaseBackups(site: Site): ReleaseBackupsPlan | undefined {
         .map((host) => [host.name, writablePathsOn(site, host)]),
     ),
     ...(isStandIn && { borrowed: placeOf(site, by.host, site.backups!.to, usual) }),
-    nodes: named.flatMap((one) => nodesOf(site, one)),
+    nodes: named.flatMap((backup) => nodesOf(site, backup)),
     directory: volumesDirectory(site),
     releases: named.map((backup) => {
       const release = site.releases.find(({ name }) => name === backup.name)!;

@@ -47,7 +47,7 @@ const transient = [
 export function planBackups(site: Site): readonly HostBackupPlan[] {
   const { backups } = site;
   if (backups === undefined) return [];
-  const readers = (backups.releases ?? []).flatMap((one) => nodesOf(site, one));
+  const readers = (backups.releases ?? []).flatMap((backup) => nodesOf(site, backup));
   return site.hosts
     .map((host): HostBackupPlan => {
       const place = placeOf(site, host, backups.to);
@@ -110,7 +110,7 @@ function sourcesOf(site: Site, host: Host, { folders, to }: Backups) {
     const exclude = others.filter((mount) => folders.some((folder) => isWithin(mount, folder)));
     return { folders: own, exclude };
   }
-  const unnamed = transient.filter((one) => !folders.some((folder) => isWithin(folder, one)));
+  const unnamed = transient.filter((path) => !folders.some((folder) => isWithin(folder, path)));
   const kept = "folder" in to ? pathsTo(site, host, to) : [];
   return { folders: own, exclude: [...unnamed, ...others, ...kept] };
 }
@@ -120,8 +120,8 @@ function exclusionsOf(site: Site, host: Host, { exclude = [] }: Backups): string
   const exported = sharedFilesOf(site).flatMap(({ origin, mountPoint }) =>
     origin?.host === host
       ? exclude
-          .filter((one) => isWithin(one, mountPoint))
-          .map((one) => origin.directory + one.slice(mountPoint.length))
+          .filter((excluded) => isWithin(excluded, mountPoint))
+          .map((excluded) => origin.directory + excluded.slice(mountPoint.length))
       : [],
   );
   return [...new Set([...exclude, ...exported])];
@@ -132,8 +132,8 @@ function pathsTo(site: Site, host: Host, to: OwnFolder): string[] {
   const { folder } = to;
   for (const { origin, mountPoint } of sharedFilesOf(site)) {
     const roots = origin === undefined ? [] : [...new Set([origin.directory, mountPoint])];
-    const root = roots.find((one) => isWithin(folder, one));
-    if (root !== undefined) return roots.map((one) => one + folder.slice(root.length));
+    const root = roots.find((root) => isWithin(folder, root));
+    if (root !== undefined) return roots.map((candidate) => candidate + folder.slice(root.length));
   }
   const isShared = shared(site).some(({ mountPoint }) => isWithin(folder, mountPoint));
   return isShared || to.host === host.name ? [folder] : [];

@@ -248,7 +248,9 @@ const schema = z
 function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof schema>): Target {
   const server = ({ url, hostKey }: OthersServer) => ({ url, hostKey: withoutComment(hostKey) });
   if (to !== undefined) return folderOf(to) ?? server({ url: to, hostKey });
-  const each = Object.entries(repositories).map(([host, one]) => [host, server(one)] as const);
+  const each = Object.entries(repositories).map(
+    ([host, repository]) => [host, server(repository)] as const,
+  );
   return { repositories: Object.fromEntries(each) };
 }
 

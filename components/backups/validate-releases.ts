@@ -31,20 +31,27 @@ export function releaseFindings(draft: Draft): Finding[] {
             path,
             "has no volumes to back up, since there is no `volumes` section; remove this",
           );
-    const containers = draftContainers(draft).filter((one) => one.release === name);
+    const containers = draftContainers(draft).filter((container) => container.release === name);
     if (containers.length === 0) return [];
-    const names = containers.filter(({ config }) => !endsBecause(config)).map((one) => one.name);
-    const jobs = containers.filter(({ config }) => config.schedule).map((one) => one.name);
+    const names = containers
+      .filter(({ config }) => !endsBecause(config))
+      .map((container) => container.name);
+    const jobs = containers
+      .filter(({ config }) => config.schedule)
+      .map((container) => container.name);
     const ofCommands = (["before", "check"] as const).flatMap((field) =>
       Object.keys(backup?.[field] ?? {})
-        .filter((one) => !names.includes(one) && !isRefused(["releases", name, "programs", one]))
-        .flatMap((one) =>
-          jobs.includes(one)
+        .filter(
+          (container) =>
+            !names.includes(container) && !isRefused(["releases", name, "programs", container]),
+        )
+        .flatMap((container) =>
+          jobs.includes(container)
             ? found(
-                [...path, field, one],
-                `${one} has a \`schedule\`, so it is not running at a ${field === "check" ? "drill" : "backup"}; remove this`,
+                [...path, field, container],
+                `${container} has a \`schedule\`, so it is not running at a ${field === "check" ? "drill" : "backup"}; remove this`,
               )
-            : unknown([...path, field, one], `${name} has no container`, names),
+            : unknown([...path, field, container], `${name} has no container`, names),
         ),
     );
     return [...volumeFindings(draft, name, containers), ...ofCommands];
@@ -64,6 +71,6 @@ function mayClaim(draft: Draft): boolean {
     if (volumes === undefined)
       return draft.isRefused(path) || draft.isRefused([...path, "volumes"]);
     const all = Object.values(volumes);
-    return all.length === 0 || all.some((one) => typeof one !== "object" || !one.path);
+    return all.length === 0 || all.some((volume) => typeof volume !== "object" || !volume.path);
   });
 }

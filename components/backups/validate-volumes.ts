@@ -74,7 +74,8 @@ export function volumeFindings(
 }
 
 function databaseFault(key: string, mounts: readonly Mount[]): string | undefined {
-  const { mountPath } = mounts.find((one) => one.key === key && databaseAt(one.mountPath)) ?? {};
+  const { mountPath } =
+    mounts.find((mount) => mount.key === key && databaseAt(mount.mountPath)) ?? {};
   return (
     mountPath &&
     `is mounted at ${shown(mountPath)}, where ${databaseAt(mountPath)} keeps its data, and a copy of a running database may not start; write paused`
@@ -85,7 +86,7 @@ function unknownFault(release: string, key: string, mounts: readonly Mount[]): s
   const mounted = mounts.find(({ mountPath }) => mountPath === key);
   if (mounted !== undefined)
     return `is a path in a container, but a volume goes by its name or its \`path\` on the host; rename it to ${shown(mounted.key)}`;
-  const keys = [...new Set(mounts.map((one) => one.key))];
+  const keys = [...new Set(mounts.map((mount) => mount.key))];
   const meant = suggest(key, keys);
   const rest = meant
     ? `; did you mean ${shown(meant)}?`

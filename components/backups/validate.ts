@@ -62,9 +62,9 @@ function repositoriesFindings({ inventory, hosts, isRefused }: Draft): Finding[]
     findings.push({ path, reason });
   }
   const entries = Object.entries(repositories);
-  for (const [name, one] of entries) {
-    const [first] = entries.find(([, other]) => other?.url === one?.url)!;
-    if (one?.url === undefined || first === name) continue;
+  for (const [name, repository] of entries) {
+    const [first] = entries.find(([, other]) => other?.url === repository?.url)!;
+    if (repository?.url === undefined || first === name) continue;
     const reason = `is already the repository of ${first}; create another one at the provider, and write its URL`;
     findings.push({ path: [...path, name, "url"], reason });
   }
@@ -146,21 +146,21 @@ function excludeFindings({ inventory, isRefused }: Draft): Finding[] {
   const { exclude = [], folders: written = defaults.folders } = inventory.backups ?? {};
   const folders = written.filter((folder) => folder !== undefined);
   if (isRefused(["backups", "folders"]) || folders.length < written.length) return [];
-  const faultOf = (one: string) => {
-    const named = folders.find((folder) => isWithin(folder, one));
+  const faultOf = (excluded: string) => {
+    const named = folders.find((folder) => isWithin(folder, excluded));
     if (named) return `would leave out all of ${named}, which is one of \`folders\``;
     const needed = [...clusterFolders, cacheVersionNote].find(
-      (own) => isWithin(own, one) || isWithin(one, own),
+      (own) => isWithin(own, excluded) || isWithin(excluded, own),
     );
     if (needed) return `overlaps ${needed}, which a restore needs`;
-    return folders.some((folder) => folder === "/" || isWithin(one, folder))
+    return folders.some((folder) => folder === "/" || isWithin(excluded, folder))
       ? undefined
       : `is not in ${folders.join(" or ")}, so it is not backed up anyway`;
   };
-  return exclude.flatMap((one, at) => {
-    const fault = one && faultOf(one);
+  return exclude.flatMap((excluded, at) => {
+    const fault = excluded && faultOf(excluded);
     return fault
-      ? { path: ["backups", "exclude", at], reason: `${one} ${fault}; remove this` }
+      ? { path: ["backups", "exclude", at], reason: `${excluded} ${fault}; remove this` }
       : [];
   });
 }

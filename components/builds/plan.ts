@@ -33,13 +33,13 @@ export function planImages(site: Site, sources?: ArtifactSources): ImagePlan[] {
  * would not move with the choice.
  */
 export function builderFor(site: Site, { architecture }: Host): Host {
-  const workers = withRole(site, "worker").filter((one) => one.architecture === architecture);
+  const workers = withRole(site, "worker").filter((host) => host.architecture === architecture);
   return workers.find(({ name }) => site.builds?.hosts.includes(name)) ?? workers[0]!;
 }
 
 /** The builders that these images need, each once. */
 export function buildersOf(site: Site, images: readonly ImagePlan[]): Host[] {
-  return [...new Set(images.flatMap(({ nodes }) => nodes.map((one) => builderFor(site, one))))];
+  return [...new Set(images.flatMap(({ nodes }) => nodes.map((host) => builderFor(site, host))))];
 }
 
 /** None for a site without builds. */

@@ -29,11 +29,14 @@ export function withBuiltTags(
   const releases = site.releases.map((release) => {
     const { name, programs = [] } = release;
     if (programs.every(({ build }) => build === undefined)) return release;
-    const pathOf = (one: Container) =>
-      programs.length === 1 && one.name === name
+    const pathOf = (container: Container) =>
+      programs.length === 1 && container.name === name
         ? `releases.${name}`
-        : `releases.${name}.programs.${one.name}`;
-    return { ...release, programs: programs.map((one) => tagged(one, pathOf(one))) };
+        : `releases.${name}.programs.${container.name}`;
+    return {
+      ...release,
+      programs: programs.map((container) => tagged(container, pathOf(container))),
+    };
   });
   return { site: { ...site, releases }, faults };
 }

@@ -33,7 +33,8 @@ function hostFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
   const workers = hosts.filter(({ roles }) => roles.includes("worker"));
   const names = workers.map(({ name }) => name);
   const named = inventory.builds?.hosts ?? [];
-  const architectureOf = (name?: string) => workers.find((one) => one.name === name)?.architecture;
+  const architectureOf = (name?: string) =>
+    workers.find((host) => host.name === name)?.architecture;
   return named.flatMap((name, index) => {
     if (name === undefined || !rolesKnown) return [];
     const path = ["builds", "hosts", index];
@@ -42,7 +43,9 @@ function hostFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
       return found(path, `${name} is not a host with the role worker; ${advice}`);
     }
     const architecture = architectureOf(name);
-    const other = named.slice(0, index).find((one) => architectureOf(one) === architecture);
+    const other = named
+      .slice(0, index)
+      .find((hostName) => architectureOf(hostName) === architecture);
     return found(
       path,
       architecture && other && `${other} already builds for ${architecture}; remove this`,

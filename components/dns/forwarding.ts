@@ -22,7 +22,9 @@ export function forwardedTo(corefile: string, domain: string): string[] {
   let zones: string[] = [];
   let depth = 0;
   for (const line of uncommentedLines(corefile)) {
-    const tokens = (line.match(/[^\s{}]+/g) ?? []).map((it) => it.replace(/(?<!:):53$/, ""));
+    const tokens = (line.match(/[^\s{}]+/g) ?? []).map((resolver) =>
+      resolver.replace(/(?<!:):53$/, ""),
+    );
     const [plugin, from, ...servers] = tokens;
     if (depth === 0) zones = tokens;
     else if (plugin === "forward" && (from === "." || from === domain))

@@ -82,9 +82,13 @@ export class NameServers extends pulumi.ComponentResource {
           ),
         ];
       }
-      this.roaming = Object.fromEntries(forPeers.peers.map((it) => [it.name, forPeers.resolver]));
+      this.roaming = Object.fromEntries(
+        forPeers.peers.map((peer) => [peer.name, forPeers.resolver]),
+      );
     }
-    this.addresses = Object.fromEntries(plan.servers.map((it) => [it.name, it.address]));
+    this.addresses = Object.fromEntries(
+      plan.servers.map((server) => [server.name, server.address]),
+    );
     this.ready = [...services, ...args.mesh.between(Object.keys(this.addresses))];
     this.registerOutputs({ addresses: this.addresses });
   }

@@ -13,7 +13,9 @@ function serversOf({ inventory: { dns }, hosts }: Draft): DraftHost[] {
 }
 
 function addressesOf(server: DraftHost): string[] {
-  return [homeAddress(server), server.mesh].flatMap((it) => (it ? [canonical(it)] : []));
+  return [homeAddress(server), server.mesh].flatMap((address) =>
+    address ? [canonical(address)] : [],
+  );
 }
 
 /** The domains of machines and of web apps; undefined where there is none, or it was refused. */
@@ -33,7 +35,7 @@ function listeners(draft: Draft, host: DraftHost): Listener[] {
 function chosenFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   const names = hosts.map(({ name }) => name);
   const reasonOf = (name: string) => {
-    const host = hosts.find((it) => it.name === name);
+    const host = hosts.find((host) => host.name === name);
     if (host === undefined) return `there is no host ${shown(name)}; ${didYouMean(name, names)}`;
     if (host.address === undefined || homeAddress(host) !== undefined) return undefined;
     const why = host.facing === "internet" ? "faces the internet" : "has no local IP address";
@@ -51,7 +53,7 @@ function chosenFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
 function addressFindings({ hosts, rolesKnown }: Draft): Finding[] {
   if (!rolesKnown || hosts.some(({ address }) => address === undefined)) return [];
   const served = hosts.some(homeAddress);
-  const named = hosts.filter((it) => !parseAddress(homeAddress(it) ?? it.address!));
+  const named = hosts.filter((host) => !parseAddress(homeAddress(host) ?? host.address!));
   if (!served && !named.some(({ facing }) => facing === "home")) {
     const reason = "no host is at home, and names are never served to the internet; remove it";
     return [{ path: ["dns"], reason }];
@@ -65,7 +67,7 @@ function addressFindings({ hosts, rolesKnown }: Draft): Finding[] {
 
 function upstreamFindings(draft: Draft): Finding[] {
   return (draft.inventory.dns?.upstream ?? []).flatMap((address = "", index): Finding[] => {
-    const own = serversOf(draft).find((it) => addressesOf(it).includes(canonical(address)));
+    const own = serversOf(draft).find((host) => addressesOf(host).includes(canonical(address)));
     const range = specialRangeOf(address);
     if (own === undefined && range === undefined) return [];
     const what = own ? `hosts.${own.name}, which would forward to itself` : `in ${range}`;
@@ -90,11 +92,11 @@ function podFindings(draft: Draft): Finding[] {
   const hosts = serversOf(draft);
   const missing = domains.filter((domain) => {
     const targets = forwardedTo(corefile, domain);
-    return !hosts.every((host) => addressesOf(host).some((it) => targets.includes(it)));
+    return !hosts.every((host) => addressesOf(host).some((address) => targets.includes(address)));
   });
   if (missing.length === 0) return [];
   const servers = hosts.flatMap(({ mesh }) => (mesh ? [canonical(mesh)] : []));
-  const lines = forwardingLines({ domains: missing, servers }).map((it) => `\`${it.trim()}\``);
+  const lines = forwardingLines({ domains: missing, servers }).map((line) => `\`${line.trim()}\``);
   const reason = `does not forward to the servers of \`dns\`, so pods may not find the site's names; add these lines at its end, in place of any block for the same domain: ${lines.join(", ")}`;
   return [{ path: ["kubernetes", "corefile"], reason, warning: true }];
 }
@@ -115,8 +117,8 @@ function nameClashFindings(draft: Draft): Finding[] {
     return owner === undefined ? [] : [{ path, reason }];
   };
   const releases = Object.entries(inventory.releases ?? {});
-  const routes = releases.flatMap(([release, it]) =>
-    entriesAt(["releases", release, "page"], it?.page).map((page) => ({ ...page, release })),
+  const routes = releases.flatMap(([release, config]) =>
+    entriesAt(["releases", release, "page"], config?.page).map((page) => ({ ...page, release })),
   );
   const findings: Finding[] = [];
   for (const [name, release] of releases) {
@@ -130,7 +132,9 @@ function nameClashFindings(draft: Draft): Finding[] {
   if (pages !== own) return findings;
   return [
     ...findings,
-    ...Object.keys(inventory.web?.pages ?? {}).flatMap((it) => taken(it, ["web", "pages", it])),
+    ...Object.keys(inventory.web?.pages ?? {}).flatMap((name) =>
+      taken(name, ["web", "pages", name]),
+    ),
     ...routes
       .flatMap(({ name = "", at }) => taken(name, [...at, "name"]))
       // With the user's own DNS server, the web app works everywhere but on the hosts, whose /etc/hosts has the name.
@@ -140,7 +144,9 @@ function nameClashFindings(draft: Draft): Finding[] {
 
 function findings(draft: Draft): Finding[] {
   const validators = [chosenFindings, addressFindings, upstreamFindings, podFindings];
-  return [nameClashFindings, ...(draft.inventory.dns ? validators : [])].flatMap((it) => it(draft));
+  return [nameClashFindings, ...(draft.inventory.dns ? validators : [])].flatMap((validate) =>
+    validate(draft),
+  );
 }
 
 export const dnsValidation: LayerValidation = { findings, listeners };

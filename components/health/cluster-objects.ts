@@ -16,7 +16,7 @@ export function releaseOfContainer(
   pod: string,
   container: string,
 ): Release | undefined {
-  const near = releases.filter((one) => one.namespace === namespace);
+  const near = releases.filter((release) => release.namespace === namespace);
   const charts = near.filter(({ programs }) => programs === undefined);
   return (
     near.find(({ programs }) => programs?.some(({ name }) => name === container)) ??

@@ -41,7 +41,11 @@ export function quorumsOf(site: Site, host: Host) {
 
 /** The releases that cannot run without a host, because it has a local volume of theirs. */
 export function releasesPausedBy(site: Site, { name }: Host): Site["releases"] {
-  return [...new Set(localVolumes(site).flatMap((one) => (one.host === name ? one.release : [])))];
+  return [
+    ...new Set(
+      localVolumes(site).flatMap((volume) => (volume.host === name ? volume.release : [])),
+    ),
+  ];
 }
 
 export const describePause = (releases: Site["releases"]): string =>

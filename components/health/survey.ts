@@ -40,8 +40,8 @@ export async function askHosts(
         ),
     );
     return {
-      answered: all.filter((one) => "answers" in one),
-      unreachable: all.filter((one) => "reason" in one),
+      answered: all.filter((result) => "answers" in result),
+      unreachable: all.filter((result) => "reason" in result),
     };
   } finally {
     await pool.close();
@@ -55,9 +55,9 @@ async function ask(
   seconds: number,
 ): Promise<HostAnswers> {
   const access = accessOf(host);
-  const scripts = Object.values(questions).map((one) => ({
-    ...one,
-    vars: { ...one.vars, seconds: String(seconds) },
+  const scripts = Object.values(questions).map((script) => ({
+    ...script,
+    vars: { ...script.vars, seconds: String(seconds) },
   }));
   const limit = seconds + LIMIT_MARGIN_SECONDS;
   const remoteCommand = probeCommand(

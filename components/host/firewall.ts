@@ -48,15 +48,15 @@ const sorted = (ports: readonly number[]) => [...new Set(ports)].sort((a, b) => 
 
 function planBase(site: Site, host: Host, layers: readonly Preparation[]): FirewallBase {
   const { podNetwork, serviceNetwork } = site.kubernetes ?? {};
-  const cluster = [podNetwork, serviceNetwork].filter((it) => it !== undefined);
-  const ports = sorted(layers.flatMap((it) => it.closedToPods ?? []));
+  const cluster = [podNetwork, serviceNetwork].filter((network) => network !== undefined);
+  const ports = sorted(layers.flatMap((share) => share.closedToPods ?? []));
   const endpoints = layers.flatMap((layer) => layer.endpointsClosedToPods ?? []);
   const clusterOnly = {
     ports: sorted(layers.flatMap((layer) => layer.clusterOnlyPorts ?? [])),
     from: [...site.hosts.filter(isNode).map(({ meshAddress }) => meshAddress), ...cluster],
   };
   return {
-    inside: ["lo", ...layers.flatMap((it) => it.trustedInterfaces ?? []), ...podInterfaces],
+    inside: ["lo", ...layers.flatMap((share) => share.trustedInterfaces ?? []), ...podInterfaces],
     networks: [site.mesh.network, ...cluster],
     ...(site.firewall &&
       isNode(host) && {
@@ -79,8 +79,8 @@ export function planFirewall(
   if (host.facing !== "internet") return undefined;
   return {
     ...planBase(site, host, layers),
-    tcp: sorted([host.port, ...layers.flatMap((it) => it.tcpPorts ?? [])]),
-    udp: sorted([...dhcpPorts, ...layers.flatMap((it) => it.udpPorts ?? [])]),
+    tcp: sorted([host.port, ...layers.flatMap((share) => share.tcpPorts ?? [])]),
+    udp: sorted([...dhcpPorts, ...layers.flatMap((share) => share.udpPorts ?? [])]),
   };
 }
 
@@ -94,7 +94,7 @@ export function planHomeFirewall(
   return {
     ...planBase(site, host, layers),
     hasVxlan: isNode(host),
-    privatePorts: sorted(layers.flatMap((it) => it.privatePorts ?? [])),
+    privatePorts: sorted(layers.flatMap((share) => share.privatePorts ?? [])),
     home: ["fe80::/10", ...homeNetworks(site).filter(isIpv6)],
   };
 }
@@ -119,7 +119,7 @@ export function renderFirewall(plan: FirewallPlan | HomeFirewallPlan): string {
     ...podRules(plan),
     ...clusterOnlyRules(plan),
     `${fromInside(plan)} accept`,
-    ...plan.networks.map((it) => `${toNetwork(it)} drop`),
+    ...plan.networks.map((network) => `${toNetwork(network)} drop`),
     "fib daddr type != local accept",
     ...("home" in plan ? homeRules(plan) : internetRules(plan)),
   ];
@@ -133,7 +133,7 @@ function podRules({ closedToPods }: FirewallBase): string[] {
   if (closedToPods === undefined) return [];
   return [
     `udp dport ${vxlanPort} drop`,
-    ...closedToPods.except.map((it) => `${toNetwork(it)} accept`),
+    ...closedToPods.except.map((network) => `${toNetwork(network)} accept`),
     ...(closedToPods.endpoints ?? []).map(
       ({ address, port }) => `${toNetwork(address)} tcp dport ${port} drop`,
     ),
@@ -164,7 +164,7 @@ const internetRules = ({ tcp, udp }: FirewallPlan) => [
 
 const homeRules = ({ hasVxlan, home, privatePorts }: HomeFirewallPlan) => [
   ...(hasVxlan ? [`udp dport ${vxlanPort} drop`] : []),
-  ...home.map((it) => `ip6 saddr ${it} accept`),
+  ...home.map((network) => `ip6 saddr ${network} accept`),
   // The inventory may not know the home's prefix. A client there that is rejected tries IPv4 at once.
   ...(privatePorts.length > 0 ? [`meta nfproto ipv6 ${toPorts(privatePorts)} reject`] : []),
 ];

@@ -58,7 +58,9 @@ export function planHost(layers: readonly Layer[], site: Site, host: Host): Host
     names: planNames(site, host),
     ...(firewall === undefined ? {} : { firewall }),
     ...(homeFirewall && { homeFirewall }),
-    ...(site.firewall && { watchdog: { ruleUnits: shares.flatMap((it) => it.ruleUnits ?? []) } }),
+    ...(site.firewall && {
+      watchdog: { ruleUnits: shares.flatMap((share) => share.ruleUnits ?? []) },
+    }),
   };
 }
 

@@ -61,7 +61,7 @@ export const isLive = (lease: Lease, now = Date.now()): boolean =>
 export const inheritedVariable = "CROFT_LEASES";
 
 export const inheritedHolder = (release: string): string | undefined =>
-  words(process.env[inheritedVariable] ?? "").find((one) => one.startsWith(`${release}/`));
+  words(process.env[inheritedVariable] ?? "").find((holding) => holding.startsWith(`${release}/`));
 
 /**
  * These commands run Pulumi themselves, and would wait for the lock of the stack while `pulumi up` waits for their Lease.

@@ -112,7 +112,7 @@ export function planListeners(
 /** Whether nobody from the internet is meant to connect. Traefik decides that for each web app itself. */
 export const isForHome = (site: Site, { traffic, port }: Listener): boolean =>
   ["api", "objects"].includes(traffic) ||
-  allExposed(site).some((it) => it.port === port && it.from === "home");
+  allExposed(site).some((candidate) => candidate.port === port && candidate.from === "home");
 
 function releaseListeners(site: Site, host: Host): Listener[] {
   const all = allExposed(site).sort((a, b) => a.port - b.port);
@@ -122,7 +122,8 @@ function releaseListeners(site: Site, host: Host): Listener[] {
   return all
     .filter((exposed) => has(entryHostsOf(site.hosts, exposed)))
     .map(({ release, port, nodePort = port }) => {
-      const second = port === 443 && all.some((it) => it.release === release && it.port === 80);
+      const second =
+        port === 443 && all.some((port) => port.release === release && port.port === 80);
       return {
         // The prefix keeps the backend of a release called "api" apart from the cluster's, and no release has a dot in its name.
         name: `release-${release}${second ? ".tls" : isWebPort(port) ? "" : `.${port}`}`,

@@ -21,7 +21,7 @@ export const prepareLoadBalancer: PreparationOf = (site, host) => {
     tcpPorts: listeners
       .filter(({ traffic }) => !["api", "objects"].includes(traffic))
       .map(({ port }) => port),
-    privatePorts: listeners.filter((it) => isForHome(site, it)).map(({ port }) => port),
+    privatePorts: listeners.filter((listener) => isForHome(site, listener)).map(({ port }) => port),
     files: { ...(proxies && undisturbed), ...(holds && renderKeepalived(address).files) },
   };
 };

@@ -46,7 +46,9 @@ export class LogCollection extends pulumi.ComponentResource {
     const { site, hosts, mesh, kubernetes, artifacts } = args;
     const server = logServerOf(site)!;
     const { access, ready } = hosts[server.name]!;
-    const found = serverArtifacts.map((one) => foundArtifact(artifacts, one, server.architecture));
+    const found = serverArtifacts.map((artifact) =>
+      foundArtifact(artifacts, artifact, server.architecture),
+    );
     const { version } = found[0]!;
     const downloads = found.map(({ url, sha256 }) => ({
       url,

@@ -23,6 +23,6 @@ export function peersOf(
 ): Record<string, pulumi.Resource> {
   const known = [...hosts, ...roaming]
     .map((member) => ({ member, with: pairs.filter(({ peer }) => peer.name === member.name) }))
-    .filter((it) => it.with.length > 0);
-  return Object.fromEntries(known.map((it) => [it.member.name, make(it.member, it.with)]));
+    .filter((link) => link.with.length > 0);
+  return Object.fromEntries(known.map((link) => [link.member.name, make(link.member, link.with)]));
 }

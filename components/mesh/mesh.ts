@@ -96,7 +96,9 @@ export class Mesh extends pulumi.ComponentResource {
         const interfaces = this.carriers.map((carrier) => carrier.interfaces[member.name]!);
         // With two carriers, the new one is tested before it takes over, for which both ends of a pair must know each other.
         const peers =
-          plan.carriers.length === 1 ? [] : this.carriers.flatMap((it) => Object.values(it.peers));
+          plan.carriers.length === 1
+            ? []
+            : this.carriers.flatMap((carrier) => Object.values(carrier.peers));
         const routes = new MeshRoutes(
           `${name}-${member.name}`,
           {

@@ -187,7 +187,7 @@ function knownPeers(own: Placed, all: readonly Placed[], relay: string | undefin
     const { member: peer } = other;
     const relayed = forwarders.get(other) !== undefined;
     const connectTo = relayed ? "" : addressFor(own, other, relay);
-    const beyond = others.filter((it) => forwarders.get(it) === peer.name);
+    const beyond = others.filter((candidate) => forwarders.get(candidate) === peer.name);
     return {
       peer,
       connectTo,
@@ -200,10 +200,10 @@ function knownPeers(own: Placed, all: readonly Placed[], relay: string | undefin
 }
 
 /** Name of the host that forwards the traffic between two members; undefined if none does. */
-function forwarderOf(one: Placed, other: Placed, relay: string | undefined): string | undefined {
-  const host = mayBeAway(one) ? other : mayBeAway(other) ? one : undefined;
+function forwarderOf(left: Placed, right: Placed, relay: string | undefined): string | undefined {
+  const host = mayBeAway(left) ? right : mayBeAway(right) ? left : undefined;
   if (host?.endpoint !== undefined) return undefined;
-  return host?.through ?? (isApart(one, other) ? relay : undefined);
+  return host?.through ?? (isApart(left, right) ? relay : undefined);
 }
 
 /** Where a member connects to another, or "" if it waits. */
@@ -222,8 +222,8 @@ function isRoaming({ member }: Placed): boolean {
   return member.reachableAt === "";
 }
 
-function isApart(one: Placed, other: Placed): boolean {
-  return !canConnect(one, other) && !canConnect(other, one);
+function isApart(left: Placed, right: Placed): boolean {
+  return !canConnect(left, right) && !canConnect(right, left);
 }
 
 /**

@@ -40,7 +40,7 @@ export class TincMesh extends pulumi.ComponentResource implements CarrierMesh {
 
     this.interfaces = Object.fromEntries(
       plan.hosts.map((member) => {
-        const others = members.map((it) => it.name).filter((it) => it !== member.name);
+        const others = members.map((member) => member.name).filter((peer) => peer !== member.name);
         const key = keys[member.name]!;
         return [member.name, this.nodeOf(name, plan, member, hosts[member.name]!, key, others)];
       }),

@@ -11,10 +11,10 @@ export function fingerprintOf(
   { pages, ...release }: Site["releases"][number],
   chartDigest: string | undefined,
 ): string {
-  const routes = pages.map((it) => ({ ...it, from: undefined, login: undefined }));
+  const routes = pages.map((page) => ({ ...page, from: undefined, login: undefined }));
   const page = routes.length > 1 ? routes : routes[0];
-  const programs = release.programs?.map((it) => ({
-    ...it,
+  const programs = release.programs?.map((container) => ({
+    ...container,
     sysctls: undefined,
     sidecar: undefined,
   }));

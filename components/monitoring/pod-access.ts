@@ -25,7 +25,9 @@ export class PodAccess extends pulumi.ComponentResource {
     super(PodAccess.type, name, {}, opts);
     const { site, provider, releases } = args;
     const apiGroup = "rbac.authorization.k8s.io";
-    const namespaces = new Map(scrapedContainers(site).map((one) => [one.release, one.namespace]));
+    const namespaces = new Map(
+      scrapedContainers(site).map((container) => [container.release, container.namespace]),
+    );
     for (const [release, namespace] of namespaces) {
       const metadata = { name: `${monitoringUser}.${release}`, namespace };
       const within = { parent: this, provider, dependsOn: [releases.get(release)!] };

@@ -33,7 +33,7 @@ const together = `[Unit]\nUpholds=${unit}\nPropagatesStopTo=${unit}\n`;
  */
 export function withPodsExporter(site: Site, host: Host, prometheus: Daemon): Daemon {
   if (site.kubernetes === undefined) return prometheus;
-  const servers = withRole(site, "control-plane").map((one) => inMesh(one, apiPort));
+  const servers = withRole(site, "control-plane").map((host) => inMesh(host, apiPort));
   const jobs = scheduledJobs(site.releases);
   const hasJobs = jobs.length > 0;
   const values = {

@@ -19,21 +19,21 @@ export interface ScrapedContainer {
 
 export function scrapedContainers({ releases }: Site): ScrapedContainer[] {
   const ofImages = releases.flatMap(({ name: release, namespace, programs = [] }) =>
-    programs.flatMap((one) =>
-      one.metrics === undefined
+    programs.flatMap((container) =>
+      container.metrics === undefined
         ? []
         : {
             release,
-            container: one.name,
+            container: container.name,
             namespace,
-            selector: podLabels(release, one),
-            ...one.metrics,
+            selector: podLabels(release, container),
+            ...container.metrics,
           },
     ),
   );
   const ofCharts = releases.flatMap(({ name: release, namespace, metrics, rendering }) => {
     const service = rendering?.facts?.services.find(({ name }) => name === metrics?.service);
-    const port = service?.ports.find((one) => one.port === metrics!.port)?.target;
+    const port = service?.ports.find((port) => port.port === metrics!.port)?.target;
     return port === undefined
       ? []
       : {

@@ -161,7 +161,9 @@ function exposedOf(site: Site, release: Release): PolicyPlan["exposed"] {
   for (const { name: container, pod, ports } of programs) {
     const isExposed = ({ port, protocol }: ContainerPort) =>
       protocol === "TCP" &&
-      exposedPorts(name, release).some((it) => it.service === container && it.servicePort === port);
+      exposedPorts(name, release).some(
+        (candidate) => candidate.service === container && candidate.servicePort === port,
+      );
     const leftOut = portsLeftOut(site, release, container);
     const isAtAddress = ({ port, protocol }: ContainerPort) =>
       atAddress.includes(container) && (protocol !== "TCP" || !leftOut.includes(port));
@@ -187,7 +189,7 @@ function planEgress(site: Site, release: Release): EgressPlan {
   const local = [...homeNetworks(site), ...otherLocalNetworks, podNetwork, serviceNetwork];
   const addresses = site.hosts.map(({ address }) => address);
   // A rented server has a public address. One that is in a local network would only make the policy change with the hosts.
-  const closed = blocks([...local, ...addresses.filter((it) => !isInAny(local, it))]);
+  const closed = blocks([...local, ...addresses.filter((address) => !isInAny(local, address))]);
   const entrances = site.hosts
     .filter(({ roles }) => roles.includes("load-balancer") || roles.includes("worker"))
     .flatMap(({ address, meshAddress }) => [address, meshAddress]);
@@ -210,7 +212,9 @@ function asNetwork(written: string): string {
 
 function isInAny(networks: readonly string[], written: string): boolean {
   const address = parseAddress(written);
-  return address !== undefined && networks.some((it) => contains(parseNetwork(it)!, address));
+  return (
+    address !== undefined && networks.some((network) => contains(parseNetwork(network)!, address))
+  );
 }
 
 /** None for a site without `kubernetes.networkPolicies`. */

@@ -42,7 +42,7 @@ function nameFindings(draft: Draft, name: string, release: DraftRelease, path: P
   const unknown = (other: string) => {
     if (other === name) return "is this release itself; remove it";
     if (releases.has(other) || draft.isRefused(["releases", other])) return undefined;
-    const others = [...releases.keys()].filter((one) => one !== name);
+    const others = [...releases.keys()].filter((otherName) => otherName !== name);
     return `${other} is not a release; ${others.length === 0 ? "remove it" : didYouMean(other, others)}`;
   };
   const byClients = (other: string) =>
@@ -50,7 +50,7 @@ function nameFindings(draft: Draft, name: string, release: DraftRelease, path: P
     `remove it, and add ${name} to releases.${other}.networkPolicy.from`;
   const unreachable = (destination: string) => {
     if (!isReleaseName(destination)) {
-      const [owner] = [...releases].find(([, it]) => it?.address === destination) ?? [];
+      const [owner] = [...releases].find(([, config]) => config?.address === destination) ?? [];
       if (owner === name) return "is this release's own address; remove it";
       return (
         owner &&

@@ -28,8 +28,8 @@ export function blockedWarnings(site: Site): string[] {
 
 function settingsOf({ programs = [], values }: Release): string {
   return [
-    ...Object.values(leavesOf(values, "")).map((it) =>
-      typeof it === "string" ? it : JSON.stringify(it),
+    ...Object.values(leavesOf(values, "")).map((leaf) =>
+      typeof leaf === "string" ? leaf : JSON.stringify(leaf),
     ),
     ...programs.flatMap(({ environment, files, entrypoint, command }) => [
       ...Object.values({ ...environment, ...files }),

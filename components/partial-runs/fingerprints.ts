@@ -75,7 +75,9 @@ export function planFingerprints(site: Site): Fingerprints {
     backup: backups?.releases?.find(({ name }) => name === release.name),
   });
   return {
-    releases: Object.fromEntries(releases.map((one) => [one.name, digestOf(entriesOf(one))])),
+    releases: Object.fromEntries(
+      releases.map((release) => [release.name, digestOf(entriesOf(release))]),
+    ),
     site: digestOf({
       ...without(site, ["releases"]),
       backups: backups && without(backups, ["releases"]),

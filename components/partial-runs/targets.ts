@@ -26,7 +26,7 @@ export const sharedTargets: readonly string[] = [
     "VolumeSizes",
   ].flatMap((component) => [`**:${component}::*`, `**:${component}$**`]),
   ...["Builds", "Monitoring", "Web", "AcmeCertificates", "DnsChallenge"].map(
-    (one) => `**:${one}$croft:host:**`,
+    (component) => `**:${component}$croft:host:**`,
   ),
   ...["**::builds", "**::ports", "**::releases", "**::monitoring-pods", "**::policies-*"],
   ...["**:ClusterReader$**", "**::web", "**::web.*", "**::web-croft-web.*"],
@@ -35,5 +35,6 @@ export const sharedTargets: readonly string[] = [
 /** The release that a resource of this name belongs to; undefined if it is none's. */
 export function releaseOfResource(name: string, releases: readonly Release[]): string | undefined {
   const [stem] = name.split(/[. ]/);
-  return releases.find((one) => prefixes.some((prefix) => stem === `${prefix}-${one.name}`))?.name;
+  return releases.find((release) => prefixes.some((prefix) => stem === `${prefix}-${release.name}`))
+    ?.name;
 }

@@ -101,17 +101,17 @@ export function missingServiceFaults(
   objects: Readonly<Record<string, readonly string[]>>,
 ): ComponentFault[] {
   const services = (objects["Service/v1"] ?? []).map((name) => name.slice(name.indexOf("/") + 1));
-  return Object.values(planned).flatMap((one) => {
-    if (services.includes(one.service)) return [];
+  return Object.values(planned).flatMap((service) => {
+    if (services.includes(service.service)) return [];
     const [field, line] =
-      "address" in one
+      "address" in service
         ? ["address", `atAddress: [${services[0]}]`]
         : ["expose", `service: ${services[0]}`];
     const known =
       services.length === 0
         ? "none; remove this"
         : `only ${services.join(" and ")}; write one like \`${line}\``;
-    const reason = `${one.service} is not a Service of the release's chart, which has ${known}`;
+    const reason = `${service.service} is not a Service of the release's chart, which has ${known}`;
     return [{ path: `releases.${release}.${field}`, reason }];
   });
 }

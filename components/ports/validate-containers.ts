@@ -24,12 +24,13 @@ function portsByContainer(
   pages: readonly DraftPage[],
 ): Map<string, string[]> | undefined {
   const { image, build, programs = (image ?? build) ? { [name]: release } : {} } = release;
-  const all = Object.entries(programs).filter(([, it]) => !endsBecause(it));
-  if (all.length === 0 || all.some(([, it]) => it?.ports?.includes(undefined))) return undefined;
+  const all = Object.entries(programs).filter(([, container]) => !endsBecause(container));
+  if (all.length === 0 || all.some(([, container]) => container?.ports?.includes(undefined)))
+    return undefined;
   return new Map(
-    all.map(([container, it]) => {
+    all.map(([container, candidate]) => {
       const served = pages.filter(({ service = name }) => service === container);
-      const ports = [...(it?.ports ?? []), ...served.map(({ port }) => port)];
+      const ports = [...(candidate?.ports ?? []), ...served.map(({ port }) => port)];
       return [container, ports.flatMap((port) => port?.toString().replace("/tcp", "") ?? [])];
     }),
   );
@@ -40,8 +41,9 @@ export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release = {}]) => {
     const at: Path = ["releases", name];
     const configs = release.programs ? Object.values(release.programs) : [release];
-    const hasJobs = release.chart === undefined && configs.some((it) => it?.schedule !== undefined);
-    if (hasJobs && configs.every((it) => endsBecause(it)))
+    const hasJobs =
+      release.chart === undefined && configs.some((config) => config?.schedule !== undefined);
+    if (hasJobs && configs.every((config) => endsBecause(config)))
       return ["expose", "address"].flatMap((field) =>
         found(
           [...at, field],

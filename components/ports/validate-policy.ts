@@ -22,13 +22,15 @@ export function policyFindings(draft: Draft): Finding[] {
       return found(path, "is for a release with an `address`; remove this");
     if (externalTrafficPolicy === "Cluster") return [];
     const configs = Object.fromEntries(
-      containers.filter((it) => it.release === name).map((it) => [it.name, it.config]),
+      containers
+        .filter((container) => container.release === name)
+        .map((container) => [container.name, container.config]),
     );
-    const [first = name, ...others] = servicesAtAddress(name, release).filter((it) =>
-      Object.hasOwn(configs, it),
+    const [first = name, ...others] = servicesAtAddress(name, release).filter((container) =>
+      Object.hasOwn(configs, container),
     );
     const pod = podOf(first, configs);
-    const apart = others.find((it) => podOf(it, configs) !== pod);
+    const apart = others.find((container) => podOf(container, configs) !== pod);
     if (apart !== undefined)
       return found(
         path,
@@ -37,7 +39,7 @@ export function policyFindings(draft: Draft): Finding[] {
       );
     const container =
       release.chart === undefined ? { name: pod, host: configs[pod]?.host } : undefined;
-    return placementFindings(draft, address, container).map((it) => ({ ...it, path }));
+    return placementFindings(draft, address, container).map((finding) => ({ ...finding, path }));
   });
 }
 
@@ -53,8 +55,8 @@ function placementFindings(
   if (!rolesKnown) return [];
   const atHome = announcers(hosts, stemOf(address)!);
   const workers = hosts.filter(({ roles }) => roles.includes("worker"));
-  const near = workers.find((it) => atHome.includes(it));
-  const away = workers.filter((it) => !atHome.includes(it));
+  const near = workers.find((host) => atHome.includes(host));
+  const away = workers.filter((host) => !atHome.includes(host));
   const rule = `with Local, ${address} answers only from a pod on a node in its network`;
   // An address outside the home network is reported as such.
   if (away.length === 0 || atHome.length === 0) return [];
@@ -64,7 +66,7 @@ function placementFindings(
   const { name, host } = container;
   const advice = `write \`host: ${near.name}\` for the container ${name}`;
   if (host !== undefined)
-    return away.some((it) => it.name === host)
+    return away.some((candidate) => candidate.name === host)
       ? [{ reason: `${rule}, and ${host} is not; ${advice}, or remove this` }]
       : [];
   const open = away.find((host) => !isTainted(host));

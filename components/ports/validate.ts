@@ -14,7 +14,7 @@ import { deadEndFindings } from "./validate-containers";
 import { policyFindings } from "./validate-policy";
 
 const allPorts = ({ inventory }: Draft): ExposedPort[] =>
-  Object.entries(inventory.releases ?? {}).flatMap(([name, it]) => exposedPorts(name, it));
+  Object.entries(inventory.releases ?? {}).flatMap(([name, config]) => exposedPorts(name, config));
 
 function listeningHosts({ hosts }: Draft, exposed: ExposedPort): readonly DraftHost[] {
   const nodes = exposed.nodePort === undefined ? hosts.filter(isNode) : [];
@@ -120,8 +120,8 @@ function usedReason(
 ): string | undefined {
   const { port, release } = exposed;
   const other =
-    before.find((it) => it.port === port) ??
-    all.find((it) => it !== exposed && it.nodePort === port);
+    before.find((candidate) => candidate.port === port) ??
+    all.find((other) => other !== exposed && other.nodePort === port);
   if (other === undefined) return undefined;
   const advice = isWebPort(port) && other.release !== release ? pagesAdvice : portAdvice(exposed);
   return `${port} is already used by releases.${other.release}; ${advice}`;
@@ -136,8 +136,9 @@ function takenReason(
   if (isWebPort(port)) return undefined;
   for (const host of listeningHosts(draft, exposed)) {
     const who =
-      allListeners(draft, layers, host).find((it) => it.protocol === "tcp" && it.port === port)
-        ?.who ?? userInMesh(draft, host, port);
+      allListeners(draft, layers, host).find(
+        (listener) => listener.protocol === "tcp" && listener.port === port,
+      )?.who ?? userInMesh(draft, host, port);
     if (who !== undefined)
       return `${port} is taken by ${who} on ${host.name}; ${portAdvice(exposed)}`;
   }
@@ -170,7 +171,7 @@ function nodePortFindings(
       path: [...path, key],
       reason: "has no effect with `nodePort`, which already selects a Service; remove this",
     }));
-  const other = before.find((it) => it.nodePort === nodePort);
+  const other = before.find((port) => port.nodePort === nodePort);
   if (other !== undefined)
     findings.push({
       path: [...path, field === "port" ? "nodePort" : field],

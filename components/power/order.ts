@@ -18,7 +18,7 @@ export function stagesOf(site: Site, hosts: readonly Host[]): Host[][] {
     const rank = rankOf(site, host);
     stages.set(rank, [...(stages.get(rank) ?? []), host]);
   }
-  return [...stages].sort(([one], [other]) => one - other).map(([, stage]) => stage);
+  return [...stages].sort(([left], [right]) => left - right).map(([, stage]) => stage);
 }
 
 /** Storage hosts, the host with the shared files, and Ceph's tiebreaker. */

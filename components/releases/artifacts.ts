@@ -27,7 +27,7 @@ export function chartFaults({ releases }: Site, { lock }: ArtifactSources): Comp
 /** For a site with a worker, and without `imageFaults`. */
 export function renderContextOf(site: Site, sources: ArtifactSources): RenderContext {
   const releaseOf = (container: Container) =>
-    site.releases.find((one) => one.programs?.includes(container))!;
+    site.releases.find((release) => release.programs?.includes(container))!;
   return {
     hosts: site.hosts,
     shared: sharedFilesOf(site),

@@ -69,7 +69,7 @@ export class ChartParts {
     if (Object.keys(definitions).length === 0) return [];
     const sharers = Object.keys(definitions).flatMap((crd) => {
       const others = this.args.site.releases.filter(
-        (one) => one.name !== release && one.rendering?.facts?.crds[crd],
+        (other) => other.name !== release && other.rendering?.facts?.crds[crd],
       );
       return others.length === 0 ? [] : [[crd, others.map(({ name }) => name).sort()] as const];
     });

@@ -52,7 +52,7 @@ export interface ReleasesArgs {
   /** Must have passed `secretValueFaults`. */
   readonly secrets: Secrets;
   /** What every release needs: nodes that can run its pods, the storage they mount. */
-  readonly standsOn: readonly pulumi.Resource[];
+  readonly prerequisites: readonly pulumi.Resource[];
   /** The images that are built for each release, by its name. @default none */
   readonly built?: ReadonlyMap<string, pulumi.Resource> | undefined;
   /** What containers with `trustSiteCa` mount. @default none */
@@ -76,11 +76,11 @@ export interface ReleasesArgs {
 export class Releases extends pulumi.ComponentResource {
   static readonly type = "croft:releases:Releases";
   /** The Helm releases, by name. */
-  readonly made: ReadonlyMap<string, HelmRelease>;
+  readonly helmReleases: ReadonlyMap<string, HelmRelease>;
   /** What has succeeded once the pods of a release are ready, by its name. */
   readonly ready: ReadonlyMap<string, pulumi.Resource>;
   /** What has succeeded once a release works, by its name. */
-  readonly done: ReadonlyMap<string, readonly pulumi.Resource[]>;
+  readonly checks: ReadonlyMap<string, readonly pulumi.Resource[]>;
 
   constructor(name: string, args: ReleasesArgs, opts?: pulumi.ComponentResourceOptions) {
     const { site, charts } = args;
@@ -100,12 +100,12 @@ export class Releases extends pulumi.ComponentResource {
       void pulumi.log.warn(text, this);
 
     const { provider } = args;
-    const made = new Map<string, HelmRelease>();
+    const helmReleases = new Map<string, HelmRelease>();
     const ready = new Map<string, pulumi.Resource>();
-    const done = new Map<string, pulumi.Resource[]>();
+    const checks = new Map<string, pulumi.Resource[]>();
     const secretValues = secretValuesOf(site, args.secrets);
     const guard = dataGuard(name, site, secretValues, this);
-    const guarded = [...args.standsOn, guard];
+    const guarded = [...args.prerequisites, guard];
     const bindings = volumeBindings(name, site, args.kubeconfig, {
       parent: this,
       dependsOn: guarded,
@@ -116,7 +116,7 @@ export class Releases extends pulumi.ComponentResource {
     ]);
     for (const plan of plans) {
       const resourceName = `${name}-${plan.name}`;
-      const release = site.releases.find((one) => one.name === plan.name);
+      const release = site.releases.find((release) => release.name === plan.name);
       const timeout = helmSecondsOf(release);
       const isChart = release?.programs === undefined;
       const values = {
@@ -132,7 +132,7 @@ export class Releases extends pulumi.ComponentResource {
           ? pulumi.output(written)
           : pulumi.unsecret(pulumi.output(values).apply((known) => versionsOf(metadata, known)));
       const upgrade = planUpgrade(site, plan.name, pulumi.getStack(), args.backups?.host);
-      const before = plan.after.flatMap((one) => done.get(one)!);
+      const before = plan.after.flatMap((earlier) => checks.get(earlier)!);
       // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and
       // storage, the release would wait for pods that cannot start.
       const base = before.length === 0 ? [...guarded, ...bindings] : before;
@@ -152,8 +152,8 @@ export class Releases extends pulumi.ComponentResource {
         ...bundles,
         ...(chart?.crdsAfter(base, metadata) ?? []),
       ];
-      const turn = upgrade.backupHost
-        ? installations.turnAfter([...needs, ...args.backups!.ready])
+      const slot = upgrade.backupHost
+        ? installations.slotAfter([...needs, ...args.backups!.ready])
         : undefined;
       const objects = new ReleaseObjects(
         resourceName,
@@ -171,7 +171,7 @@ export class Releases extends pulumi.ComponentResource {
           ...(secretsDigest && { secretsDigest }),
           confidential: plan.secretsOf === undefined && mentionsIn(plan.values).length > 0,
         },
-        { parent: this, dependsOn: turn?.begun ?? needs },
+        { parent: this, dependsOn: slot?.begun ?? needs },
       );
       const isTakenOver = chart?.isTakenOver(objects, { values, versions }, secrets) ?? false;
       const urn = pulumi.createUrn(resourceName, helmType, this);
@@ -185,7 +185,7 @@ export class Releases extends pulumi.ComponentResource {
         upgrade,
         revision: pulumi.output({ values, versions }),
         chart: chartInputs && pulumi.output(chartInputs),
-        turn,
+        slot,
       };
       const inputs = {
         name: plan.name,
@@ -235,17 +235,17 @@ export class Releases extends pulumi.ComponentResource {
         );
       const installed = installations.add(installation, objects, (more) => {
         const helm = new HelmRelease(resourceName, inputs, { ...options, ...more });
-        const checks = release === undefined ? [] : [checkAfter(helm)];
-        return { helm, checks, ready: checks[0] ?? helm };
+        const ownChecks = release === undefined ? [] : [checkAfter(helm)];
+        return { helm, checks: ownChecks, ready: ownChecks[0] ?? helm };
       });
       chart?.keepSecretsOf(installed.helm);
-      made.set(plan.name, installed.helm);
+      helmReleases.set(plan.name, installed.helm);
       ready.set(plan.name, installed.ready);
-      done.set(plan.name, [installed.helm, ...installed.checks]);
+      checks.set(plan.name, [installed.helm, ...installed.checks]);
     }
     this.ready = ready;
-    this.made = made;
-    this.done = done;
+    this.helmReleases = helmReleases;
+    this.checks = checks;
     this.registerOutputs({});
   }
 }

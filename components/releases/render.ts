@@ -22,16 +22,22 @@ export function renderContainers(containers: readonly Container[], context: Rend
   const volumes = containers.flatMap(({ volumes }) => volumes);
   const leaders = containers.filter(({ name, pod }) => name === pod);
   const jobs = leaders.filter(({ schedule }) => schedule !== undefined);
-  const running = leaders.filter((one) => !jobs.includes(one));
+  const running = leaders.filter((container) => !jobs.includes(container));
   return filled({
-    pods: Object.fromEntries(running.map((one) => [one.name, renderPod(one, containers, context)])),
-    jobs: Object.fromEntries(jobs.map((one) => [one.name, renderJob(one, containers, context)])),
+    pods: Object.fromEntries(
+      running.map((container) => [container.name, renderPod(container, containers, context)]),
+    ),
+    jobs: Object.fromEntries(
+      jobs.map((container) => [container.name, renderJob(container, containers, context)]),
+    ),
     claims: Object.fromEntries(
-      volumes.flatMap((one) =>
-        "claim" in one && !("local" in one) ? [[one.claim, one.size]] : [],
+      volumes.flatMap((volume) =>
+        "claim" in volume && !("local" in volume) ? [[volume.claim, volume.size]] : [],
       ),
     ),
-    texts: Object.fromEntries(containers.flatMap((one) => Object.entries(textsOf(one)))),
+    texts: Object.fromEntries(
+      containers.flatMap((container) => Object.entries(textsOf(container))),
+    ),
   });
 }
 
@@ -60,18 +66,20 @@ function renderPod(leader: Container, all: readonly Container[], context: Render
   const { replicas, hostNetwork } = leader;
   const members = all.filter(({ pod }) => pod === leader.name);
   // Backups and commands read the node of a local volume from its pod's node selector.
-  const hasLocal = members.some(({ volumes }) => volumes.some((one) => "local" in one));
+  const hasLocal = members.some(({ volumes }) => volumes.some((volume) => "local" in volume));
   const host = hasLocal ? context.workerOf(leader) : leader.host;
   const others = writtenClaims(
-    all.filter((one) => !members.includes(one) && !runsOnSchedule(one, all)),
+    all.filter((container) => !members.includes(container) && !runsOnSchedule(container, all)),
   );
   const taints = context.hosts.find(({ name }) => name === host)?.taints ?? [];
   const preparation = preparationOf(members, context);
   const awaited = [...new Set(members.flatMap(context.awaitedBy))];
-  const sysctls = sortedEntries(Object.assign({}, ...members.map((one) => one.sysctls)) as Values);
-  const stopSeconds = Math.max(...members.map((one) => one.stopSeconds));
+  const sysctls = sortedEntries(
+    Object.assign({}, ...members.map((container) => container.sysctls)) as Values,
+  );
+  const stopSeconds = Math.max(...members.map((container) => container.stopSeconds));
   const mounts = [
-    ...members.flatMap((one) => mountsOf(one, context)),
+    ...members.flatMap((container) => mountsOf(container, context)),
     ...(awaited.length > 0 ? [hostRoot] : []),
     ...(preparation?.mounts ?? []),
   ];
@@ -92,7 +100,7 @@ function renderPod(leader: Container, all: readonly Container[], context: Render
       ),
     ownClaims:
       replicas > 1 ? [] : writtenClaims(members).filter((claim) => !others.includes(claim)),
-    texts: members.flatMap((one) => Object.keys(textsOf(one))),
+    texts: members.flatMap((container) => Object.keys(textsOf(container))),
     volumes: Object.fromEntries(
       mounts.map(({ source, name = volumeName(source) }) => [name, source]),
     ),
@@ -104,7 +112,9 @@ function renderPod(leader: Container, all: readonly Container[], context: Render
       args: sysctls.flatMap(([name, value]) => [name, literally(String(value))]),
     },
     ...startOrder(leader, members),
-    programs: Object.fromEntries(members.map((one) => [one.name, renderContainer(one, context)])),
+    programs: Object.fromEntries(
+      members.map((container) => [container.name, renderContainer(container, context)]),
+    ),
   });
 }
 
@@ -115,9 +125,9 @@ function renderPod(leader: Container, all: readonly Container[], context: Render
 function startOrder(leader: Container, members: readonly Container[]): Values {
   if (members.length === 1) return {};
   const inits = members.filter(({ runBefore }) => runBefore !== undefined);
-  const others = members.filter((one) => one !== leader && !inits.includes(one));
+  const others = members.filter((container) => container !== leader && !inits.includes(container));
   const early = inits.filter(({ runBefore }) => runBefore === leader.name);
-  const late = inits.filter((one) => !early.includes(one));
+  const late = inits.filter((container) => !early.includes(container));
   const names = (...some: Container[]) => some.map(({ name }) => name);
   return leader.sidecar
     ? { init: names(...early, leader, ...late), main: names(...others) }
@@ -134,7 +144,11 @@ export function privateRegistries(
 
 function writtenClaims(containers: readonly Container[]): string[] {
   const volumes = containers.flatMap(({ volumes }) => volumes);
-  return [...new Set(volumes.flatMap((one) => ("claim" in one && !one.readOnly ? one.claim : [])))];
+  return [
+    ...new Set(
+      volumes.flatMap((volume) => ("claim" in volume && !volume.readOnly ? volume.claim : [])),
+    ),
+  ];
 }
 
 /** Fields of a container, besides `memory`, `memoryRequest`, `cpu`, `ports` and `environment`, which the chart expands. */

@@ -9,7 +9,7 @@ export interface ScriptsArgs {
   /** Every managed host of the site, by name. */
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   /** What scripts may use besides their host: the mesh and the shared files. */
-  readonly standsOn: readonly pulumi.Resource[];
+  readonly prerequisites: readonly pulumi.Resource[];
 }
 
 /**
@@ -24,10 +24,10 @@ export class Scripts extends pulumi.ComponentResource {
 
   constructor(name: string, args: ScriptsArgs, opts?: pulumi.ComponentResourceOptions) {
     super(Scripts.type, name, {}, opts);
-    const { site, hosts, standsOn } = args;
+    const { site, hosts, prerequisites } = args;
     for (const host of site.hosts) {
       // One after another: a script may need those before it, and apt does not run twice at a time.
-      let dependsOn = [...hosts[host.name]!.ready, ...standsOn];
+      let dependsOn = [...hosts[host.name]!.ready, ...prerequisites];
       for (const script of planScripts(site, host)) {
         const after = { parent: this, dependsOn };
         dependsOn = [new HostCommand(`${script.name}@${host.name}`, { host, script }, after)];

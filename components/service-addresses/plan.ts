@@ -36,12 +36,16 @@ export function announcers<Some extends Placed>(hosts: readonly Some[], stem: st
 export function planAddresses(site: Site): AddressesPlan | undefined {
   const all = addressesIn(site.kubernetes?.serviceAddresses ?? []);
   if (all.length === 0) return undefined;
-  const named = all.filter((one) => site.releases.some(({ address }) => address === one));
+  const named = all.filter((candidate) =>
+    site.releases.some(({ address }) => address === candidate),
+  );
   const atHome = announcers(site.hosts, stemOf(all[0])!);
   return {
     named,
-    free: all.filter((one) => !named.includes(one)),
-    away: site.hosts.filter((it) => isNode(it) && !atHome.includes(it)).map(({ name }) => name),
+    free: all.filter((address) => !named.includes(address)),
+    away: site.hosts
+      .filter((host) => isNode(host) && !atHome.includes(host))
+      .map(({ name }) => name),
   };
 }
 

@@ -36,7 +36,7 @@ export function renderPools({ named, free }: AddressesPlan) {
   return [
     ...pools.map(([name, addresses]) => ({
       ...object("IPAddressPool", name),
-      spec: { autoAssign: name === "free", addresses: addresses.map((one) => `${one}/32`) },
+      spec: { autoAssign: name === "free", addresses: addresses.map((address) => `${address}/32`) },
     })),
     { ...object("L2Advertisement", "home"), spec: { ipAddressPools: ["free", "named"] } },
   ];

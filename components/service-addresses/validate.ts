@@ -29,7 +29,7 @@ function owners({ inventory, hosts }: Draft): Map<string | undefined, string> {
   return new Map([
     ...hosts.map(({ name, address }) => [address, `the address of hosts.${name}`] as const),
     ...Object.entries(inventory.neighbours ?? {}).map(
-      ([name, it]) => [it?.address, `the address of neighbours.${name}`] as const,
+      ([name, neighbour]) => [neighbour?.address, `the address of neighbours.${name}`] as const,
     ),
     [inventory.kubernetes?.address, "`kubernetes.address`"],
   ]);
@@ -79,7 +79,8 @@ function releaseFindings({ inventory, isRefused }: Draft): Finding[] {
   if (!inventory.kubernetes || isRefused(rangesPath) || ranges?.includes(undefined)) return [];
   const all = addressesIn(ranges ?? []);
   const releases = Object.entries(inventory.releases ?? {});
-  const userOf = (address: string) => releases.find(([, it]) => it?.address === address)?.[0];
+  const userOf = (address: string) =>
+    releases.find(([, config]) => config?.address === address)?.[0];
   const free = all.find((address) => userOf(address) === undefined);
   const instead = free
     ? `write a free one, like ${free}`

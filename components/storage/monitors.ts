@@ -12,8 +12,8 @@ interface StorageOptions {
 
 export const stores = ({ roles }: SomeHost) => roles.includes("storage");
 
-const isBeside = (one: SomeHost, other: SomeHost) =>
-  one.facing === other.facing && one.behind === other.behind;
+const isBeside = (host: SomeHost, other: SomeHost) =>
+  host.facing === other.facing && host.behind === other.behind;
 
 /**
  * The host whose monitor lets either of two storage hosts keep a quorum. The choice ignores `state`; otherwise the monitor
@@ -31,7 +31,7 @@ export function tiebreakerOf<Some extends SomeHost>(
   // With one copy, losing either host loses half of the data, so a tiebreaker would not help.
   if (replicas === 1) return undefined;
   const role = (host: Some) => (host.roles.includes("control-plane") ? 0 : isNode(host) ? 1 : 2);
-  const distance = (host: Some) => pair.filter((one) => !isBeside(host, one)).length;
+  const distance = (host: Some) => pair.filter((monitor) => !isBeside(host, monitor)).length;
   return others.sort((a, b) => role(a) - role(b) || distance(a) - distance(b))[0];
 }
 

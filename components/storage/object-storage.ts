@@ -42,7 +42,12 @@ export class ObjectStorage extends pulumi.ComponentResource {
     const pool = { copies: plan.copies, minimum: plan.minimumCopies };
     const pools = new CephObjectStore(
       name,
-      { members, store, pools: Object.fromEntries(objectPools.map((it) => [it, pool])), erase },
+      {
+        members,
+        store,
+        pools: Object.fromEntries(objectPools.map((candidate) => [candidate, pool])),
+        erase,
+      },
       { ...inside, dependsOn: [...dependsOn], retainOnDelete: !erase },
     );
     const hosts = gatewayHosts(site).map((host) => host.name);

@@ -9,7 +9,7 @@ export function tiebreakerFindings({ inventory, hosts, rolesKnown }: Draft): Fin
   const path = ["storage", "tiebreaker"];
   if (hosts.filter(stores).length !== 2)
     return [{ path, reason: "is only for sites with two storage hosts; remove it" }];
-  const host = hosts.find((one) => one.name === name);
+  const host = hosts.find((host) => host.name === name);
   const fault =
     host === undefined
       ? `there is no host ${name}`

@@ -31,7 +31,7 @@ export function localVolumes(site: Site): LocalVolume[] {
   const ofCharts = chartClaims(site).flatMap(({ release, claim, location = sharedStorage }) =>
     location === sharedStorage ? [] : { release, claim, ...parseLocation(location) },
   );
-  return [...new Map([...all, ...ofCharts].map((one) => [one.claim, one])).values()];
+  return [...new Map([...all, ...ofCharts].map((volume) => [volume.claim, volume])).values()];
 }
 
 /** Those of one release, in the order of their names. */

@@ -92,7 +92,7 @@ export const isData = ({ folder }: Pick<Place, "folder">) =>
 /** The volume that a container mounts at a path. */
 export const volumeAt = (site: Site, release: Release, container: string, mountPath: string) =>
   volumesOf(site, release).find(({ mounts }) =>
-    mounts.some((one) => one.container === container && one.mountPath === mountPath),
+    mounts.some((mount) => mount.container === container && mount.mountPath === mountPath),
   );
 
 /** The volume that a release's backup means by a name. Of a `path` on several nodes, that is the one of the last container. */
@@ -106,7 +106,7 @@ function namedAmong(
 ): Volume | undefined {
   const lastOf = ({ mounts }: Volume) => mounts.at(-1)?.container ?? "";
   return volumes
-    .filter((one) => one.release.name === release.name && one.name === name)
+    .filter((volume) => volume.release.name === release.name && volume.name === name)
     .sort((a, b) => (lastOf(a) < lastOf(b) ? 1 : -1))[0];
 }
 
@@ -129,7 +129,8 @@ export function undeclaredClaims(site: Site, folders: Folders): UndeclaredClaim[
     [...its]
       .filter(([, { content }]) => content === "files")
       .filter(
-        ([claim]) => !declared.some((one) => one.claim === claim && one.location === location),
+        ([claim]) =>
+          !declared.some((volume) => volume.claim === claim && volume.location === location),
       )
       .map(([claim]) => ({
         ...placeAt(site, location, claim),
@@ -140,7 +141,7 @@ export function undeclaredClaims(site: Site, folders: Folders): UndeclaredClaim[
 }
 
 function planVolumesOf(site: Site): Volume[] {
-  const local = new Map(localVolumes(site).map((one) => [one.claim, locationOf(one)]));
+  const local = new Map(localVolumes(site).map((volume) => [volume.claim, locationOf(volume)]));
   const claimOf = (release: Release, claim: string, size: string): ClaimVolume => {
     const location = local.get(claim) ?? sharedStorage;
     return {
@@ -173,7 +174,7 @@ function planVolumesOf(site: Site): Volume[] {
               ),
           { container, mountPath, readOnly },
         );
-    for (const { claim, size } of ofCharts.filter((one) => one.release === release))
+    for (const { claim, size } of ofCharts.filter((claim) => claim.release === release))
       add(claimOf(release, claim, size));
     for (const { name: container, host, pgdata, mounts } of release.rendering?.facts?.containers ??
       [])

@@ -32,13 +32,15 @@ export function hasVolumes({ volumes, releases }: Site): boolean {
 /** Whether any volume may be one that is not local. */
 export function usesProvisioner(site: Site): boolean {
   const { volumes, releases } = site;
-  const all = releases.flatMap(({ programs = [] }) => programs.flatMap((one) => one.volumes));
+  const all = releases.flatMap(({ programs = [] }) =>
+    programs.flatMap((container) => container.volumes),
+  );
   const mayBeForCharts =
     volumes?.defaultHost === undefined ||
-    releases.some((one) => one.chart && !localPlaceOf(site, one));
+    releases.some((release) => release.chart && !localPlaceOf(site, release));
   return (
     (volumes !== undefined && mayBeForCharts) ||
-    all.some((one) => "claim" in one && !("local" in one))
+    all.some((volume) => "claim" in volume && !("local" in volume))
   );
 }
 
@@ -80,7 +82,7 @@ export function planLocalVolumes(site: Site) {
       .flatMap((volume) => ("claim" in volume ? `${namespace}/${volume.claim}` : [])),
   );
   const local = localVolumes(site);
-  const hosts = Object.fromEntries(local.map((one) => [one.claim, locationOf(one)]));
+  const hosts = Object.fromEntries(local.map((volume) => [volume.claim, locationOf(volume)]));
   const { erase = [], abandon } = site.volumes ?? {};
   const erased = erase.filter((claim) => !declared.includes(claim) && !(claim in hosts));
   if (local.length + erased.length === 0) return undefined;

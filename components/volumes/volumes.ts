@@ -42,7 +42,7 @@ export interface VolumesArgs {
   readonly artifacts: ArtifactSources;
   readonly provider: Provider;
   /** Nodes that can run pods, and have the shared filesystem. */
-  readonly standsOn: readonly pulumi.Resource[];
+  readonly prerequisites: readonly pulumi.Resource[];
 }
 
 /**
@@ -68,7 +68,7 @@ export class Volumes extends pulumi.ComponentResource {
     const [source, directory] = [plan?.source ?? localSource, volumesDirectory(site)];
     // It depends on nothing: a run without a preview must fail before a node has joined or a mount hides the data.
     const place = new VolumesPlace(name, { nodes, members, source, directory }, { parent: this });
-    const onNodes = { parent: this, dependsOn: [...args.standsOn] };
+    const onNodes = { parent: this, dependsOn: [...args.prerequisites] };
     if (site.storage === undefined)
       for (const { name: node } of site.hosts.filter((h) => isNode(h) && h.state === "offline"))
         new GivenUpNode(`${name}-${node}`, { members, node }, onNodes);
@@ -123,7 +123,7 @@ export class Volumes extends pulumi.ComponentResource {
       { ...own, data: renderConfiguration(plan, shell) },
       // All pods wait for this, and would create their folders beneath the mount point of a filesystem that is not there
       // yet.
-      { ...within, dependsOn: [namespace, place, ...args.standsOn] },
+      { ...within, dependsOn: [namespace, place, ...args.prerequisites] },
     );
     const deployment = new Deployment(
       name,

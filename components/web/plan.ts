@@ -171,8 +171,8 @@ function routesOf(release: Release, web: Web): Omit<WebAppPlan, "priority">[] {
  */
 function certifiedApps(releases: readonly Release[], domain: string): CertifiedApp[] {
   const all = releases.flatMap((release) => release.pages.map((page) => ({ release, page })));
-  const precedes = (one: Page, other: Page) =>
-    one.name === other.name && (one.path ?? "") < (other.path ?? "");
+  const precedes = (page: Page, other: Page) =>
+    page.name === other.name && (page.path ?? "") < (other.path ?? "");
   return all
     .filter(({ page }) => !all.some((other) => precedes(other.page, page)))
     .map(({ release, page }) => ({
@@ -230,8 +230,8 @@ export function webAppUrls(site: Site): Record<string, string> {
   const { releases, web } = site;
   const namedRoutesOf = (release: Release) => [
     ...release.pages,
-    ...chartRoutes(site, release).flatMap((one) =>
-      one.isNamed ? { ...one, name: one.host.split(".")[0]! } : [],
+    ...chartRoutes(site, release).flatMap((route) =>
+      route.isNamed ? { ...route, name: route.host.split(".")[0]! } : [],
     ),
   ];
   const url = (page: Pick<Page, "name" | "path">) =>

@@ -24,7 +24,9 @@ export function middlewaresOf(
 /** The headers from which an application learns who has logged in. CGI and PHP read an underscore as a hyphen. */
 function vouchedHeaders(authentication: Authentication | undefined): string[] {
   if (authentication === undefined || "users" in authentication) return [];
-  return [...new Set(authentication.headers.flatMap((it) => [it, it.replaceAll("-", "_")]))];
+  return [
+    ...new Set(authentication.headers.flatMap((header) => [header, header.replaceAll("-", "_")])),
+  ];
 }
 
 /**
@@ -58,7 +60,9 @@ export function renderLogin(
   passwords: Readonly<Record<string, string>>,
 ): string {
   if ("users" in authentication) {
-    const users = authentication.users.map((it) => `${it}:${hashOf(passwords[it]!, realm, it)}`);
+    const users = authentication.users.map(
+      (user) => `${user}:${hashOf(passwords[user]!, realm, user)}`,
+    );
     // No application gets to see the password, which opens the others too.
     const login = { basicAuth: { users, realm, removeHeader: true } };
     return stringify({ http: { middlewares: { login } } });

@@ -21,7 +21,7 @@ export function renderFallback({ guarded, acme, outside }: WebPlan) {
     "pulumi.com/skipAwait": "true",
   };
   const rules = [...guarded]
-    .sort((one, other) => (urlOf(one) < urlOf(other) ? -1 : 1))
+    .sort((left, right) => (urlOf(left) < urlOf(right) ? -1 : 1))
     .map((route) => ({ host: route.host, http: { paths: ingressPaths(route, backend) } }));
   return {
     service: { metadata, spec: { ports: [{ port: 80 }] } },

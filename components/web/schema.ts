@@ -202,7 +202,7 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
   const domain = canonical(web.domain);
   const logins = new Map(Object.entries(web.logins ?? {}));
   const pages = Object.entries(web.pages ?? {})
-    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .sort(([left], [right]) => (left < right ? -1 : 1))
     .map(([name, url]): OutsideWebApp => {
       const from = web.fromInternet?.includes(name) ? "internet" : "home";
       const login = logins.get(name);

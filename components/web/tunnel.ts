@@ -22,5 +22,6 @@ export function tunnel(
       host: app.host,
       ingress: new Ingress(`${name}-${app.id} tunnel`, renderRefusal(app), within),
     }));
-  return (host) => refusals.filter((one) => one.host === host).map(({ ingress }) => ingress);
+  return (host) =>
+    refusals.filter((refusal) => refusal.host === host).map(({ ingress }) => ingress);
 }

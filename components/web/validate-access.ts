@@ -41,16 +41,16 @@ function audienceFindings(draft: Draft, pages: readonly DraftPage[]): Finding[] 
     (certificates === "letsencrypt" && dnsProvider === undefined) || fromInternet.length > 0;
   if (hasWayIn({ hosts, endpoint: inventory.mesh?.endpoint, expectsVisitors, tunnel })) return [];
   return [
-    ...[{ from, at: ["web"] }, ...pages].map((it) => ({
-      from: it.from,
-      path: [...it.at, "from"],
+    ...[{ from, at: ["web"] }, ...pages].map((setting) => ({
+      from: setting.from,
+      path: [...setting.at, "from"],
     })),
-    ...Object.entries(inventory.releases ?? {}).map(([name, it]) => ({
-      from: it?.ingressFrom,
+    ...Object.entries(inventory.releases ?? {}).map(([name, config]) => ({
+      from: config?.ingressFrom,
       path: ["releases", name, "ingressFrom"],
     })),
   ]
-    .filter((it) => it.from === "internet")
+    .filter((setting) => setting.from === "internet")
     .map(({ path }) => ({
       path,
       reason:

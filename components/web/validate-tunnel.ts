@@ -52,7 +52,11 @@ function undeclaredConnectors(draft: Draft, tunnel: string | undefined): Finding
     .filter(
       ({ release }) =>
         !allows(
-          { allow: draft.inventory.releases![release]?.allow?.flatMap((one) => one ?? []) ?? [] },
+          {
+            allow:
+              draft.inventory.releases![release]?.allow?.flatMap((allowance) => allowance ?? []) ??
+              [],
+          },
           "unconfined-tunnel",
         ),
     )

@@ -90,7 +90,7 @@ export class TwinEditor {
   isInternal(endpoint: string): boolean {
     const host = hostIn(endpoint);
     const services = this.keys("releases").map(
-      (it) => `${it}.${this.text("releases", it, "namespace") || it}`,
+      (release) => `${release}.${this.text("releases", release, "namespace") || release}`,
     );
     return (
       this.isInTwin(host) ||

@@ -35,7 +35,7 @@ const nas: Decision = (twin, path) => {
 };
 
 const backupServer: Decision = (twin, path) => {
-  const urls = [path, ...twin.find("backups.repositories.*.url")].map((it) => twin.text(...it));
+  const urls = [path, ...twin.find("backups.repositories.*.url")].map((path) => twin.text(...path));
   if (!urls.some((url) => url.startsWith("ssh://") && !twin.isInTwin(url))) return;
   const to = `${runningHosts(twin)[0]}:${twinBackupFolder}`;
   twin.replace(path, to, { to, hostKey: undefined, repositories: undefined });
@@ -148,8 +148,10 @@ export function realMachines(inventory: unknown, network: string): string[] {
   const twin = new TwinEditor(inventory, network);
   const endpoints = machineFields
     .flatMap((field) => twin.find(field))
-    .map((it) => twin.text(...it));
+    .map((path) => twin.text(...path));
   const to = twin.text("backups", "to");
   if (to.startsWith("ssh://")) endpoints.push(to);
-  return [...new Set(endpoints.filter((it) => it && !twin.isInTwin(it)).map(hostIn))];
+  return [
+    ...new Set(endpoints.filter((endpoint) => endpoint && !twin.isInTwin(endpoint)).map(hostIn)),
+  ];
 }

@@ -69,7 +69,7 @@ function removeFromLists(twin: TwinEditor, pattern: string, item: string): void 
   for (const path of twin.find(pattern)) {
     const list = twin.get(...path);
     if (!Array.isArray(list) || !list.includes(item)) continue;
-    const rest = list.filter((one) => one !== item);
+    const rest = list.filter((kept) => kept !== item);
     twin.set(path.slice(0, -1), { [path.at(-1)!]: rest.length > 0 ? rest : undefined });
   }
 }

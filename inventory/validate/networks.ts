@@ -86,13 +86,13 @@ function namedNetworks(draft: Draft, layers: readonly LayerValidation[]): Named[
 }
 
 function overlaps(networks: readonly Named[]): Finding[] {
-  return networks.flatMap((one, index) =>
+  return networks.flatMap((network, index) =>
     networks
       .slice(0, index)
-      .filter((other) => overlap(one.network, other.network))
+      .filter((other) => overlap(network.network, other.network))
       .map((other) => ({
-        path: one.path,
-        reason: `${one.text} overlaps ${other.label} ${other.text}; write a separate network`,
+        path: network.path,
+        reason: `${network.text} overlaps ${other.label} ${other.text}; write a separate network`,
       })),
   );
 }

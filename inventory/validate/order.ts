@@ -10,5 +10,5 @@ export function inWrittenOrder<Entry>(
   isOverlaid: (path: Path) => boolean,
 ): Entry[] {
   const late = (entry: Entry) => Number(isOverlaid(pathOf(entry)));
-  return [...entries].sort((one, other) => late(one) - late(other));
+  return [...entries].sort((left, right) => late(left) - late(right));
 }

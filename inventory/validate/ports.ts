@@ -10,7 +10,9 @@ import { type LayerValidation, type Listener, tcp } from "./contract";
 export function portFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
   const all = [...sshFindings(draft, layers), ...carrierFindings(draft, layers)];
   // A port set in a class or for the mesh is one mistake, however many hosts it affects.
-  return [...new Map(all.toReversed().map((one) => [positionKey(one.path), one])).values()];
+  return [
+    ...new Map(all.toReversed().map((finding) => [positionKey(finding.path), finding])).values(),
+  ];
 }
 
 function sshFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
@@ -53,7 +55,7 @@ function carrierFindings(draft: Draft, layers: readonly LayerValidation[]): Find
     for (const host of hosts) {
       const ssh: Listener = { port: host.port, protocol: "tcp", who: "SSH" };
       const taken = [ssh, ...listeners(draft, layers, host)].find(
-        (one) => one.protocol === protocol && one.port === port,
+        (listener) => listener.protocol === protocol && listener.port === port,
       );
       if (taken !== undefined) {
         const reason = `${port} is taken by ${taken.who} on ${host.name}; write another`;

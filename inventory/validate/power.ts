@@ -26,7 +26,7 @@ function fieldFindings({ hosts, isRefused }: Draft): Finding[] {
       const own = [...path, field];
       const { kinds, example } = special[field];
       const has = power?.[field] !== undefined || isRefused(own);
-      if (has === kinds.some((one) => one === kind)) return [];
+      if (has === kinds.some((candidate) => candidate === kind)) return [];
       return has
         ? [{ path: own, reason: `belongs to \`kind: ${kinds.join("` or `")}\`; remove this` }]
         : [

@@ -28,14 +28,14 @@ const PERIOD_MS = 250;
 /** Probes everything four times a second from now on. @returns function that stops this and reports the interruptions */
 export function watch(watched: readonly Watched[]): () => Promise<Interruption[]> {
   let stopped = false;
-  const running = watched.map(async (one) => {
+  const running = watched.map(async (target) => {
     const samples: Sample[] = [];
     while (!stopped) {
       const at = performance.now();
-      samples.push({ at, answered: await one.answers() });
+      samples.push({ at, answered: await target.answers() });
       await sleep(Math.max(0, at + PERIOD_MS - performance.now()));
     }
-    return interruptionOf(one.what, samples, performance.now());
+    return interruptionOf(target.what, samples, performance.now());
   });
   return () => {
     stopped = true;

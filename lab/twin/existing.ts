@@ -42,7 +42,7 @@ export async function existingHosts(
         `remove them with "${command("lab", `down --stack ${stack}`)}"`,
     );
   }
-  return found.map((one) => hostOf(one, stack, diskFolder));
+  return found.map((machine) => hostOf(machine, stack, diskFolder));
 }
 
 /** Whose hosts `down` would remove, see {@link removedOwner}. */

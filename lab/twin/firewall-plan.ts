@@ -39,7 +39,10 @@ export function planFirewall(
     ...Object.keys(registries ?? {}),
     ...images.flatMap(({ image }) => (image ? registryOf(image) : [])),
   ];
-  const urls = [...(sources.match(/https?:\/\/\S+/g) ?? []), ...hosts.map((it) => `https://${it}`)];
+  const urls = [
+    ...(sources.match(/https?:\/\/\S+/g) ?? []),
+    ...hosts.map((host) => `https://${host}`),
+  ];
   return {
     arePodsOnline: env["CROFT_LAB_PODS_ONLINE"] === "true",
     blocked: realMachines(inventory, network.subnet),
@@ -128,7 +131,7 @@ export function renderFirewall(
       ({ host, port }) => `ip daddr ${host} meta l4proto { tcp, udp } th dport ${port} accept`,
     ),
     ...[...localNetworks, ...blocked].map(
-      (it) => `ip daddr ${it} reject with icmp type admin-prohibited`,
+      (network) => `ip daddr ${network} reject with icmp type admin-prohibited`,
     ),
     // A node masquerades its pods, but has taken one from the TTL of their packets. The workstation
     // takes one from every packet before its forward hook sees it.

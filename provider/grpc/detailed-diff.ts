@@ -40,9 +40,9 @@ export function propertyPath(parent: string, key: string): string {
 }
 
 /** Deep equality of JSON values, in which absent equals `null`. */
-export function sameValue(one: unknown, other: unknown): boolean {
+export function sameValue(left: unknown, right: unknown): boolean {
   let same = true;
-  compare("", one, other, () => {
+  compare("", left, right, () => {
     same = false;
   });
   return same;
@@ -83,8 +83,8 @@ function compare(path: string, old: unknown, now: unknown, note: Note, same?: Sa
   }
 }
 
-function keysOf(one: object, other: object): Set<string> {
-  return new Set([...Object.keys(one), ...Object.keys(other)]);
+function keysOf(left: object, right: object): Set<string> {
+  return new Set([...Object.keys(left), ...Object.keys(right)]);
 }
 
 /** The keys of a path: `a`, `b.c` and `0` of `a["b.c"][0]`. */

@@ -56,7 +56,10 @@ export class Keyring {
       "add yours to the SSH agent with ssh-add, or set CROFT_SSH_KEY to its path",
     ].join("; ");
     if (all.length === 0) throw new CredentialsError(`no SSH key: ${advice}`);
-    return { identities: all.filter((one) => withKey(all, one.key) === one), advice };
+    return {
+      identities: all.filter((identity) => withKey(all, identity.key) === identity),
+      advice,
+    };
   }
 
   /** A public key selects one key of the agent, as it does for `ssh -i`. */
@@ -103,12 +106,12 @@ export async function publicKeysFor(
 }
 
 const withKey = (identities: readonly Identity[], key: ParsedKey) =>
-  identities.find((one) => publicKeyOf(one) === publicKeyOf({ key }));
+  identities.find((identity) => publicKeyOf(identity) === publicKeyOf({ key }));
 
 /** The file's own key, or else the agent's key that it stands for. */
 function identityOf(file: string, held: readonly Identity[]): Identity | undefined {
   const key = [readKey(file), readKey(`${file}.pub`)].find(
-    (one): one is ParsedKey => !(one instanceof Error),
+    (key): key is ParsedKey => !(key instanceof Error),
   );
   if (key === undefined) return undefined;
   return key.isPrivateKey() ? { key, name: file } : withKey(held, key);

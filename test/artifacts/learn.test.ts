@@ -65,7 +65,7 @@ test("what the stacks' inventories state is wanted besides the pinned versions, 
   write("stacks/unused.yaml", "kubernetes: { version: v1.1.1 }\n");
   const rows = wantedRows(statedByStacks(project));
   const of = (name: string) => [
-    ...new Set(rows.filter((one) => one.name === name).map(({ version }) => version)),
+    ...new Set(rows.filter((row) => row.name === name).map(({ version }) => version)),
   ];
   const found = (names: string[]) => Object.fromEntries(names.map((name) => [name, of(name)]));
   expect(found(["kubelet", "containerd", "cephadm", "pause"])).toEqual({

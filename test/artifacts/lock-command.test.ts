@@ -123,7 +123,9 @@ describe.runIf(has("registry", "engine"))("with a registry", () => {
   test("an older lock file keeps its digest when the tag has moved, and gets the facts", async () => {
     const first = await registry.pushImage("public/moved", "1", { architecture: "amd64" });
     await registry.pushImage("public/moved", "1", { architecture: "amd64", config: database });
-    const rows = (["amd64", "arm64"] as const).map((it) => row("public/moved", "1", it, first));
+    const rows = (["amd64", "arm64"] as const).map((architecture) =>
+      row("public/moved", "1", architecture, first),
+    );
     declare({ releases: { app: { image: `${host}/public/moved:1` } } }, rows);
     expect(await check()).toMatchObject({ code: 0 });
     expect(await croft("lock")).toMatchObject({ code: 0 });

@@ -27,8 +27,8 @@ test("Ansible and pyinfra get the same state and connection settings as Croft", 
     packages,
     services,
   });
-  const { one } = JSON.parse(renderHosts([host], "/key", "/known")) as { one: object };
-  expect(one).toMatchObject({
+  const { one: first } = JSON.parse(renderHosts([host], "/key", "/known")) as { one: object };
+  expect(first).toMatchObject({
     ssh_hostname: "192.0.2.1",
     ssh_port: 2222,
     ssh_user: "admin",

@@ -28,24 +28,24 @@ const file = join(folder, "file");
 const read = { text: 'fact content "$(cat "$path" 2>/dev/null)"', vars: { path: file } };
 
 test("a simulated host answers from a real shell, over a connection of the real provider", async () => {
-  const [one, two] = await simulator.grow(2);
-  expect(one?.hostKey).not.toBe(two?.hostKey);
-  await session.run(one!, { text: 'cat >"$path"', vars: { path: file } }, { stdin: "written" });
+  const [access, two] = await simulator.grow(2);
+  expect(access?.hostKey).not.toBe(two?.hostKey);
+  await session.run(access!, { text: 'cat >"$path"', vars: { path: file } }, { stdin: "written" });
   expect(readFileSync(file, "utf8")).toBe("written");
-  expect((await session.probe(one!, read)).facts["content"]).toBe("written");
+  expect((await session.probe(access!, read)).facts["content"]).toBe("written");
 });
 
 test("a repeated read is answered from memory until a command has run on that host", async () => {
-  const [one] = await simulator.grow(2);
+  const [access] = await simulator.grow(2);
   writeFileSync(file, "behind its back");
-  expect((await session.probe(one!, read)).facts["content"]).toBe("written");
-  await session.run(one!, { text: "true" });
-  expect((await session.probe(one!, read)).facts["content"]).toBe("behind its back");
+  expect((await session.probe(access!, read)).facts["content"]).toBe("written");
+  await session.run(access!, { text: "true" });
+  expect((await session.probe(access!, read)).facts["content"]).toBe("behind its back");
 });
 
 test("a failing command's exit code and error output are passed on", async () => {
-  const [one] = await simulator.grow(1);
+  const [access] = await simulator.grow(1);
   const failing = { text: 'rm "$path"; echo gone >&2; exit 3', vars: { path: file } };
-  await expect(session.run(one!, failing)).rejects.toThrow("exit code 3: gone");
+  await expect(session.run(access!, failing)).rejects.toThrow("exit code 3: gone");
   expect(existsSync(file)).toBe(false);
 });

@@ -110,7 +110,7 @@ test("the graph has no cycles, ignores the order of hosts, and no kind refuses a
 
       const controlPlanes = resources
         .filter((r) => r.type === "croft:kubernetes:ControlPlane")
-        .map((one) => [one]);
+        .map((resource) => [resource]);
       expect(unordered(resources, controlPlanes)).toEqual([]);
     }),
     { numRuns: 20 },

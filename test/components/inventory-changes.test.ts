@@ -93,8 +93,8 @@ test("replacing a disk adds one OSD and removes one", async () => {
 
 test("two hosts that swap their local addresses keep their resources; only endpoints change", async () => {
   const { added, removed, changed } = await changeOf("lab", ({ hosts }) => {
-    const [one, two] = [hosts["node1"]!, hosts["node2"]!];
-    [one["address"], two["address"]] = [two["address"], one["address"]];
+    const [first, two] = [hosts["node1"]!, hosts["node2"]!];
+    [first["address"], two["address"]] = [two["address"], first["address"]];
   });
   expect([added, removed]).toEqual([[], []]);
   // Their host keys stay with their names, so a swap in the inventory alone is refused at the first connection.

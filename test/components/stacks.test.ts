@@ -186,7 +186,7 @@ test("without a balancer of the API, each control plane uses its own, so any one
 
 // Broken by: a worker that the server cannot reach, or its API open to everybody.
 test("towers: the hosting provider's server passes ports 80 and 443 home through the mesh, and nothing else", async () => {
-  const { resources, one } = await recordingOf(stackDocument("towers"));
+  const { resources, lookUp } = await recordingOf(stackDocument("towers"));
   const servers = resources.filter((r) => r.type === "croft:loadbalancer:Server");
   expect(servers.map((r) => `${r.name} ${r.inputs["address"]}:${r.inputs["port"]}`).sort()).toEqual(
     [
@@ -199,9 +199,9 @@ test("towers: the hosting provider's server passes ports 80 and 443 home through
       "balancer-edge.web.tls.i7 10.69.0.11:443",
     ],
   );
-  const { rules } = one("croft:host:Firewall", "edge").inputs;
+  const { rules } = lookUp("croft:host:Firewall", "edge").inputs;
   expect(rules).toContain("tcp dport { 22, 80, 443, 655 } accept");
-  expect(JSON.stringify(one("kubernetes:apps/v1:DaemonSet", "web").inputs)).toContain(
+  expect(JSON.stringify(lookUp("kubernetes:apps/v1:DaemonSet", "web").inputs)).toContain(
     "proxyprotocol.trustedips=10.69.0.20",
   );
 });

@@ -23,7 +23,9 @@ test("only a test that has ended by itself has a result, and one that skips itse
     spec("resize", "skipped"),
     { ...spec("", "passed"), LeafNodeType: "SynchronizedBeforeSuite" },
   ]);
-  const tests = ["run", "stop", "spread", "restart", "resize"].map((it) => `[sig-node] Pods ${it}`);
+  const tests = ["run", "stop", "spread", "restart", "resize"].map(
+    (name) => `[sig-node] Pods ${name}`,
+  );
   expect(Object.keys(results)).toEqual(tests.slice(0, 3));
   expect(renderReport(tests, results).split("\n")).toEqual([
     "[sig-node] Pods stop",

@@ -28,7 +28,9 @@ async function main(args: string[]): Promise<boolean> {
   const all = (await program.list()).sort();
   const unknown = words.find((word) => !all.some((name) => name.includes(word)));
   if (unknown !== undefined) throw new Error(`no conformance test has "${unknown}" in its name`);
-  const tests = all.filter((name) => words.length === 0 || words.some((it) => name.includes(it)));
+  const tests = all.filter(
+    (name) => words.length === 0 || words.some((word) => name.includes(word)),
+  );
   if (!values.report) {
     if (await isLocked(suiteLock))
       throw new Error("tests are already running in this checkout; --report shows the results");

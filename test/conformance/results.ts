@@ -47,7 +47,8 @@ export function resultsOf(specs: readonly SpecReport[]): Results {
 }
 
 export function renderCounts(tests: readonly string[], results: Results): string {
-  const count = (passed?: boolean) => tests.filter((it) => results[it]?.passed === passed).length;
+  const count = (passed?: boolean) =>
+    tests.filter((test) => results[test]?.passed === passed).length;
   return `${count(true)} passed, ${count(false)} failed, ${count()} not run`;
 }
 

@@ -42,8 +42,8 @@ function failuresOf(text: string): string[] {
     return waysOf(text, fault).flatMap(({ advice, texts }) => {
       if (texts.length === 0)
         return isExempt(text, fault) ? [] : [`${named(fault)}: "${advice}" is not understood`];
-      const left = texts.map((one) =>
-        answerTo(one)
+      const left = texts.map((text) =>
+        answerTo(text)
           .map(named)
           .filter((message) => !others.includes(message)),
       );
@@ -62,11 +62,11 @@ function isExempt(text: string, fault: Fault): boolean {
 }
 
 describe.each(subjects)("$subject", ({ cases }) => {
-  const followed = cases.filter((it) =>
-    answerTo(textOf(it)).some((fault) => !isExempt(textOf(it), fault)),
+  const followed = cases.filter((faultCase) =>
+    answerTo(textOf(faultCase)).some((fault) => !isExempt(textOf(faultCase), fault)),
   );
-  test.each(followed)("$title", (it) => {
-    const known = leadingOn[it.title];
-    expect(failuresOf(textOf(it))).toEqual(known ? [expect.stringMatching(known)] : []);
+  test.each(followed)("$title", (faultCase) => {
+    const known = leadingOn[faultCase.title];
+    expect(failuresOf(textOf(faultCase))).toEqual(known ? [expect.stringMatching(known)] : []);
   });
 });

@@ -28,7 +28,7 @@ function slips(): string[] {
     if (meant) expect.soft(reasons.join(), pathText(path)).toContain(`did you mean ${meant}?`);
 
     const wording = reasons
-      .map((one) => one.replace(fromSchema, "").replace(incidental, ""))
+      .map((reason) => reason.replace(fromSchema, "").replace(incidental, ""))
       .join();
     const first = reported.map((fault) => renderFault({ ...fault, file: `${stack}.yaml` }));
     if (!wordings.has(wording)) wordings.set(wording, { kinds: new Set(), first });
@@ -42,7 +42,8 @@ function slips(): string[] {
     for (const reason of reasons) {
       const [part] = fromSchema.exec(reason) ?? [];
       // Further examples differ only in the site's addresses and classes.
-      const isFurther = part?.startsWith("`") && [...taken].some((one) => one.startsWith("`"));
+      const isFurther =
+        part?.startsWith("`") && [...taken].some((phrase) => phrase.startsWith("`"));
       if (part && !isFurther) taken.add(part);
       if (reason.endsWith("or remove the line")) taken.add("removable");
     }
@@ -64,9 +65,10 @@ test("the base inventory has no faults", () => {
 });
 
 describe.each(subjects)("$subject", ({ cases }) => {
-  test.each(cases)("$title", (it) => {
-    expect(reportedFor(it)).toEqual(it.faults);
-    if (it.faults.length === 0) expect(warningsOf(textOf(it))).toEqual(it.warnings ?? []);
+  test.each(cases)("$title", (faultCase) => {
+    expect(reportedFor(faultCase)).toEqual(faultCase.faults);
+    if (faultCase.faults.length === 0)
+      expect(warningsOf(textOf(faultCase))).toEqual(faultCase.warnings ?? []);
   });
 });
 

@@ -69,14 +69,14 @@ describe.each(inventories)("%s", (stack) => {
     const visible = all.filter(({ kind }) => kind === "misspelt" || kind.startsWith("too "));
     const pair = fc
       .tuple(fc.constantFrom(...visible), fc.constantFrom(...visible))
-      .filter(([one, other]) => {
-        const [a, b] = [pathText(one.path), pathText(other.path)];
+      .filter(([mutation, other]) => {
+        const [a, b] = [pathText(mutation.path), pathText(other.path)];
         return a !== b && !b.startsWith(a) && !a.startsWith(b);
       });
     fc.assert(
-      fc.property(pair, ([one, other]) => {
-        const paths = faults(mutated([one, other])).map(({ path }) => path);
-        for (const { at } of [one, other])
+      fc.property(pair, ([mutation, other]) => {
+        const paths = faults(mutated([mutation, other])).map(({ path }) => path);
+        for (const { at } of [mutation, other])
           expect(paths.some((path) => concerns(path, at!))).toBe(true);
       }),
       { numRuns: 60, seed: 20261121 },

@@ -158,14 +158,14 @@ function dotted(number: number): string {
 
 test("networks overlap exactly if their address ranges do", () => {
   fc.assert(
-    fc.property(cidr, cidr, (one, other) => {
-      const [a, b] = [one, other].map(({ start, prefix }) =>
+    fc.property(cidr, cidr, (left, right) => {
+      const [a, b] = [left, right].map(({ start, prefix }) =>
         parseNetwork(`${dotted(start)}/${prefix}`),
       );
-      const meet = one.start < other.start + other.size && other.start < one.start + one.size;
+      const meet = left.start < right.start + right.size && right.start < left.start + left.size;
       expect(overlap(a!, b!)).toBe(meet);
       expect(contains(a!, b!.address)).toBe(
-        one.start <= other.start && other.start < one.start + one.size,
+        left.start <= right.start && right.start < left.start + left.size,
       );
     }),
   );

@@ -18,7 +18,7 @@ const folder = "/etc/croft/disks/vault";
 const traces = `ls -d ${folder} /srv/vault /dev/rbd* /etc/systemd/system/${unit} 2>/dev/null || :`;
 
 let site: LabSite;
-let one: VirtualMachine;
+let first: VirtualMachine;
 let two: VirtualMachine;
 
 function declare(host: string, size: string, offline?: string): void {
@@ -27,7 +27,7 @@ function declare(host: string, size: string, offline?: string): void {
   for (const {
     facts: { name, address },
     hostKey,
-  } of [one, two]) {
+  } of [first, two]) {
     const mesh = address.replace(/.*\./, "10.66.0.");
     const state = name === offline ? { state: "offline" } : {};
     document.setIn(["hosts", name], { class: "machine", address, mesh, hostKey, ...state });
@@ -55,38 +55,40 @@ beforeAll(async () => {
   LabSite.declare(stack, before);
   site = await LabSite.raise(stack);
   await Promise.all([
-    startMachine(stack, { name: "one", number: 51 }).then((machine) => (one = machine)),
+    startMachine(stack, { name: "one", number: 51 }).then((machine) => (first = machine)),
     startMachine(stack, { name: "two", number: 52 }).then((machine) => (two = machine)),
   ]);
 });
 
 afterAll(async () => {
-  await Promise.all([one?.remove(), two?.remove()]);
+  await Promise.all([first?.remove(), two?.remove()]);
   await LabSite.remove(stack);
 });
 
 test("a host gets its disk, leaves it clean at a shutdown, and has it again after the boot", async () => {
   declare("one", "1Gi");
   await site.up();
-  await one.sh("echo first >/srv/vault/file");
-  await one.reboot();
-  await until(one, `systemctl is-active ${unit}`);
-  expect(await one.sh("cat /srv/vault/file")).toBe("first");
-  const log = await one.sh(`journalctl -b -o cat -u ${unit}`);
+  await first.sh("echo first >/srv/vault/file");
+  await first.reboot();
+  await until(first, `systemctl is-active ${unit}`);
+  expect(await first.sh("cat /srv/vault/file")).toBe("first");
+  const log = await first.sh(`journalctl -b -o cat -u ${unit}`);
   expect(log).toContain("/dev/rbd0: clean");
   expect(log).not.toContain("recovering journal");
   await site.quiet(600);
 });
 
 test("a second kernel is refused, even with the same key", async () => {
-  const mapping = await one.sh(`cat ${folder}/mapping`);
+  const mapping = await first.sh(`cat ${folder}/mapping`);
   const map = `modprobe rbd; echo '${mapping}' | cat 2>&1 >/sys/bus/rbd/add_single_major || :`;
   expect(await two.sh(map)).toContain("Read-only file system");
 });
 
 test("it grows while it is in use, and does not shrink", async () => {
-  await one.sh("systemd-run --quiet --unit=at-work --working-directory=/srv/vault sleep infinity");
-  await one.sh(`systemctl disable --quiet ${unit}; echo >>${folder}/program`);
+  await first.sh(
+    "systemd-run --quiet --unit=at-work --working-directory=/srv/vault sleep infinity",
+  );
+  await first.sh(`systemctl disable --quiet ${unit}; echo >>${folder}/program`);
   await ceph("ceph osd pool set virtual-disks noscrub true");
   declare("one", "2Gi");
   expect(rows(await site.up())).toEqual([
@@ -94,8 +96,10 @@ test("it grows while it is in use, and does not shrink", async () => {
     "update croft:storage:CephDiskMount storage-disks-vault: enabled, files, sizeGiB",
     expect.stringContaining("CephDiskPool storage-disks: settings"),
   ]);
-  expect(Number(await one.sh("df -m --output=size /srv/vault | tail -n 1"))).toBeGreaterThan(1900);
-  expect(await one.sh("systemctl is-active at-work")).toBe("active");
+  expect(Number(await first.sh("df -m --output=size /srv/vault | tail -n 1"))).toBeGreaterThan(
+    1900,
+  );
+  expect(await first.sh("systemctl is-active at-work")).toBe("active");
   declare("one", "1Gi");
   await expectRefusal("it cannot shrink; write `size: 2Gi`");
 });
@@ -104,7 +108,7 @@ test("another host takes it over with its data", async () => {
   declare("two", "2Gi");
   await site.up();
   expect(await two.sh("cat /srv/vault/file")).toBe("first");
-  expect(await one.sh(traces)).toBe("");
+  expect(await first.sh(traces)).toBe("");
 });
 
 test("from an offline host too, but only once that is silent", async () => {
@@ -116,11 +120,11 @@ test("from an offline host too, but only once that is silent", async () => {
     (await ceph(`rbd status ${image}`)).includes("Watchers: none") ? true : undefined,
   );
   await site.up();
-  expect(await one.sh("cat /srv/vault/file")).toBe("second");
+  expect(await first.sh("cat /srv/vault/file")).toBe("second");
 });
 
 test("that host does not get it back when it returns, even while nobody has it", async () => {
-  await one.sh(`systemctl stop ${unit}`);
+  await first.sh(`systemctl stop ${unit}`);
   await two.sh(
     "systemd-run --quiet --on-active=1 --timer-property=AccuracySec=1s sh -c 'echo b >/proc/sysrq-trigger'",
   );
@@ -132,13 +136,13 @@ test("that host does not get it back when it returns, even while nobody has it",
     expect.stringMatching(/CephDiskMount storage-disks-vault: formerHosts.*, mounted$/),
   ]);
   expect(await two.sh(traces)).toBe("");
-  expect(await one.sh("cat /srv/vault/file")).toBe("second");
+  expect(await first.sh("cat /srv/vault/file")).toBe("second");
   await site.quiet(600);
 });
 
 test("without its lines nothing is left, since `erase` has the site's name", async () => {
   LabSite.declare(stack, before);
   await site.up();
-  expect(await one.sh(traces)).toBe("");
+  expect(await first.sh(traces)).toBe("");
   expect(await ceph("ceph osd pool ls; ceph auth ls | grep ^client")).not.toContain("disk");
 });

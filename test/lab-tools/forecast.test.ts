@@ -114,7 +114,7 @@ test("the time left follows the pace so far, but one quick build does not swing 
 });
 
 test("what is in the cache is not waited for, and another version of it has no forecast", () => {
-  const due = dueBuilds({}, new Set(dueBuilds({}, new Set()).filter((it) => it !== "crane")));
+  const due = dueBuilds({}, new Set(dueBuilds({}, new Set()).filter((name) => name !== "crane")));
   expect(forecasts(due, ["crane", "kubelet"])).toEqual(["1 of 1, about 1 min left", ""]);
 });
 

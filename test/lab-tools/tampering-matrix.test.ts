@@ -44,7 +44,9 @@ test.each<[string, () => Document, readonly Tampering[]]>([
   ["a mesh of tinc", () => documentOf(meshInventory({ kind: "tinc" })), tincTamperings],
 ])("every case is about resources of %s", async (_, document, cases) => {
   const { resources } = await recordingOf(document());
-  const inputs = new Map(resources.map((one) => [`${one.type} ${one.name}`, one.inputs]));
+  const inputs = new Map(
+    resources.map((resource) => [`${resource.type} ${resource.name}`, resource.inputs]),
+  );
   const rows = cases.flatMap(({ command, rows }) => rows.map((row) => ({ ...row, command })));
   const unknown = rows.filter(({ kind, name }) => !inputs.has(`${kind} ${name}`));
   expect(unknown).toEqual([]);
@@ -70,7 +72,7 @@ test("there are at least 60 cases on the lab's own hosts, and no two titles are 
   expect(titles.filter((title, i) => titles.indexOf(title) !== i)).toEqual([]);
 });
 
-const one = (name: string, more: Partial<Tampering> = {}): Tampering => ({
+const tampering = (name: string, more: Partial<Tampering> = {}): Tampering => ({
   title: name,
   host: "h",
   command: "true",
@@ -81,13 +83,12 @@ const one = (name: string, more: Partial<Tampering> = {}): Tampering => ({
 test("a round holds only cases that do not hide each other", () => {
   const names = (cases: readonly Tampering[]) =>
     rounds(cases).map((round) => round.map(({ title }) => title));
-  expect(names([one("a"), one("b")])).toEqual([["a", "b"]]);
-  expect(names([one("a"), one("a")])).toEqual([["a"], ["a"]]);
-  expect(names([one("a", { stops: "x" }), one("b", { inside: "x" }), one("c")])).toEqual([
-    ["a", "c"],
-    ["b"],
-  ]);
-  expect(names([one("a", { alone: "loud" }), one("b")])).toEqual([["a"], ["b"]]);
+  expect(names([tampering("a"), tampering("b")])).toEqual([["a", "b"]]);
+  expect(names([tampering("a"), tampering("a")])).toEqual([["a"], ["a"]]);
+  expect(
+    names([tampering("a", { stops: "x" }), tampering("b", { inside: "x" }), tampering("c")]),
+  ).toEqual([["a", "c"], ["b"]]);
+  expect(names([tampering("a", { alone: "loud" }), tampering("b")])).toEqual([["a"], ["b"]]);
 });
 
 test("rounds contain every case, and each resource only once", () => {

@@ -100,12 +100,12 @@ describe.runIf(has("controlPlane"))("a CRD", () => {
   });
 
   test("that two releases apply at once gets one owner", async () => {
-    const [one, two] = [
+    const [first, two] = [
       declared(crd("Lime", ["a"]), "1.0.0", "one", ["two"]),
       declared(crd("Lime", ["b"]), "1.0.0", "two", ["one"]),
     ];
-    await Promise.all([apply(one), apply(two)]);
-    expect([await apply(one), await apply(two)].filter(Boolean)).toHaveLength(1);
+    await Promise.all([apply(first), apply(two)]);
+    expect([await apply(first), await apply(two)].filter(Boolean)).toHaveLength(1);
   });
 
   test("that drops a stored version is refused in the preview", async () => {

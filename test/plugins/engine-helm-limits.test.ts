@@ -24,7 +24,7 @@ const program = `
   const shorten = ({ type, props, opts }) => type.endsWith(":Release") ? { props: { ...props, timeout: 15 }, opts } : undefined;
   new Releases("releases", {
     ...args, provider: new Provider("lab", { kubeconfig: args.kubeconfig, skipUpdateUnreachable: true }),
-    clusterName: "lab", otherServers: [], serverName: "kubernetes.default.svc", standsOn: [],
+    clusterName: "lab", otherServers: [], serverName: "kubernetes.default.svc", prerequisites: [],
     charts: readChartFiles(args.site, args.artifacts, process.cwd()), secrets: new Map(),
   }, { transformations: [shorten] });
 `;

@@ -16,7 +16,7 @@ const program = `
   const args = require("./args.json");
   new Releases("releases", {
     ...args, provider: new Provider("lab", { kubeconfig: args.kubeconfig }),
-    clusterName: "lab", otherServers: [], serverName: "kubernetes.default.svc", standsOn: [],
+    clusterName: "lab", otherServers: [], serverName: "kubernetes.default.svc", prerequisites: [],
     charts: readChartFiles(args.site, args.artifacts, process.cwd()), secrets: new Map(),
   });
 `;

@@ -21,40 +21,40 @@ const config = (server: string, token: string): string =>
     clusters: [{ name: "c", cluster: { server } }],
     users: [{ name: "u", user: { token } }],
   });
-const [one, two] = ["https://one:6443", "https://two:6443"];
+const [first, two] = ["https://one:6443", "https://two:6443"];
 
 test.each<[string, Properties, Properties, string[]]>([
-  ["other credentials", { kubeconfig: config(one, "a") }, { kubeconfig: config(one, "b") }, []],
+  ["other credentials", { kubeconfig: config(first, "a") }, { kubeconfig: config(first, "b") }, []],
   [
     "another address",
-    { kubeconfig: config(one, "a") },
+    { kubeconfig: config(first, "a") },
     { kubeconfig: config(two, "a") },
     ["kubeconfig"],
   ],
-  ["not known yet", { kubeconfig: config(one, "a") }, { kubeconfig: UNKNOWN }, ["kubeconfig"]],
+  ["not known yet", { kubeconfig: config(first, "a") }, { kubeconfig: UNKNOWN }, ["kubeconfig"]],
   [
     "another address of the same cluster",
-    { kubeconfig: config(one, "a"), clusterIdentifier: "lab" },
+    { kubeconfig: config(first, "a"), clusterIdentifier: "lab" },
     { kubeconfig: config(two, "a"), clusterIdentifier: "lab" },
     [],
   ],
   [
     "not known yet, the same cluster",
-    { kubeconfig: config(one, "a"), clusterIdentifier: "lab" },
+    { kubeconfig: config(first, "a"), clusterIdentifier: "lab" },
     { kubeconfig: UNKNOWN, clusterIdentifier: "lab" },
     [],
   ],
   [
     "another identifier",
-    { kubeconfig: config(one, "a"), clusterIdentifier: "lab" },
-    { kubeconfig: config(one, "a"), clusterIdentifier: "pi" },
+    { kubeconfig: config(first, "a"), clusterIdentifier: "lab" },
+    { kubeconfig: config(first, "a"), clusterIdentifier: "pi" },
     ["clusterIdentifier"],
   ],
   [
     "upserts and forced patches are switched on",
-    { kubeconfig: config(one, "a"), clusterIdentifier: "lab" },
+    { kubeconfig: config(first, "a"), clusterIdentifier: "lab" },
     {
-      kubeconfig: config(one, "a"),
+      kubeconfig: config(first, "a"),
       clusterIdentifier: "lab",
       upsertExistingObjects: "true",
       enablePatchForce: "true",
@@ -63,8 +63,8 @@ test.each<[string, Properties, Properties, string[]]>([
   ],
   [
     "an identifier is added",
-    { kubeconfig: config(one, "a") },
-    { kubeconfig: config(one, "a"), clusterIdentifier: "lab" },
+    { kubeconfig: config(first, "a") },
+    { kubeconfig: config(first, "a"), clusterIdentifier: "lab" },
     [],
   ],
 ])("whether the provider is replaced: %s", async (_, olds, news, replaces) => {

@@ -76,7 +76,9 @@ describe.runIf(has("controlPlane"))("the objects of a release", () => {
       "an environment variable of a container",
       async () => {
         const container = await containerOf();
-        const env = container.env.map((one) => (one.name === "TWO" ? { name: "TWO" } : one));
+        const env = container.env.map((variable) =>
+          variable.name === "TWO" ? { name: "TWO" } : variable,
+        );
         await site.edit(at.deployment, web({ ...container, env }));
       },
       {

@@ -176,17 +176,17 @@ test.each([
 );
 
 test("a certificate authority's key must belong to its certificate", async () => {
-  const [one, other] = [
+  const [first, second] = [
     await authority({ algorithm: "ED25519" }),
     await authority({ algorithm: "ED25519" }),
   ];
   const request = await bench.tls.create(REQUEST, {
-    privateKeyPem: one.key,
+    privateKeyPem: first.key,
     subject: { commonName: "x" },
   });
   const inputs = {
-    caCertPem: one.cert["certPem"],
-    caPrivateKeyPem: other.key,
+    caCertPem: first.cert["certPem"],
+    caPrivateKeyPem: second.key,
     certRequestPem: request.outputs["certRequestPem"],
     allowedUses: [],
     validityPeriodHours: 1,

@@ -20,7 +20,7 @@ test("once a site is loaded, its components need no file of the project", async 
   const secrets = everySecret((name) => name);
   const inputs = async () => {
     const recording = await record(() => void new Datacentre("lab", { ...loaded, secrets }));
-    return recording.one("croft:releases:ReleaseObjects", "releases-visits").inputs;
+    return recording.lookUp("croft:releases:ReleaseObjects", "releases-visits").inputs;
   };
 
   const before = await inputs();

@@ -136,12 +136,12 @@ describe.runIf(has("sshd"))("Artifact on a real host", () => {
   });
 
   test("a new version replaces the old one, and removes files that it no longer has", async () => {
-    const [one] = inputs.downloads;
+    const [download] = inputs.downloads;
     const sha256 = createHash("sha256")
       .update(files.get("/two") ?? "")
       .digest("hex");
-    const url = one!.url.replace("/one", "/two");
-    const next = { ...inputs, version: "2.0", downloads: [{ ...one!, url, sha256 }] };
+    const url = download!.url.replace("/one", "/two");
+    const next = { ...inputs, version: "2.0", downloads: [{ ...download!, url, sha256 }] };
     expect((await live(inputs))?.version).toBe("1.0");
     expect(await repair(next)).toEqual(["/two"]);
     expect(await live(next)).toEqual(next);
@@ -150,10 +150,10 @@ describe.runIf(has("sshd"))("Artifact on a real host", () => {
 
   test("a wrong hash or a failed download changes nothing", async () => {
     const before = readFileSync(join(target, "bin/one"), "utf8");
-    const [one] = inputs.downloads;
-    const wrong = { ...inputs, downloads: [{ ...one!, sha256: "0".repeat(64) }] };
+    const [download] = inputs.downloads;
+    const wrong = { ...inputs, downloads: [{ ...download!, sha256: "0".repeat(64) }] };
     await expect(repair(wrong)).rejects.toThrow(`, not ${"0".repeat(64)}: nothing was`);
-    const lost = { ...inputs, downloads: [{ ...one!, url: `${one!.url}-none` }] };
+    const lost = { ...inputs, downloads: [{ ...download!, url: `${download!.url}-none` }] };
     await expect(repair(lost)).rejects.toThrow(/could not download .*\/one-none/);
     expect(readFileSync(join(target, "bin/one"), "utf8")).toBe(before);
     expect((await live())?.version).toBe("2.0");

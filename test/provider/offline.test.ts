@@ -77,7 +77,7 @@ ${state === "out" ? "" : twin}mesh: { kind: wireguard, network: 10.66.0.0/24 }
     await engine.up(world("offline", later));
     await sshd.start();
     const shown = await engine.preview(world("present", later));
-    expect(shown.sort((one, two) => (one.name < two.name ? -1 : 1))).toEqual([
+    expect(shown.sort((step, two) => (step.name < two.name ? -1 : 1))).toEqual([
       { op: "update", name: "a", fields: ["content"] },
       { op: "update", name: "b", fields: ["content"] },
     ]);

@@ -56,10 +56,13 @@ describe.runIf(has("sshd", "engine"))("a host's owner", { timeout: 480_000 }, ()
   let engine: EngineProject;
   const servers: Record<string, Sshd> = {};
   beforeAll(async () => {
-    const one = await Sshd.start({ owns: "/var/lib" });
-    Object.assign(servers, { one, two: await Sshd.start({ owns: "/var/lib", userOf: one }) });
-    writeFileSync(join(one.folder, "pulumi-resource-croft"), PLUGIN, { mode: 0o755 });
-    engine = croftProject(PROGRAM, one.environment, one.folder);
+    const sshd = await Sshd.start({ owns: "/var/lib" });
+    Object.assign(servers, {
+      one: sshd,
+      two: await Sshd.start({ owns: "/var/lib", userOf: sshd }),
+    });
+    writeFileSync(join(sshd.folder, "pulumi-resource-croft"), PLUGIN, { mode: 0o755 });
+    engine = croftProject(PROGRAM, sshd.environment, sshd.folder);
     mkdirSync(join(engine.folder, "stacks"));
     for (const stack of ["copy", "home"]) await engine.pulumi("stack", "init", stack);
   });

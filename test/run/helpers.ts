@@ -6,8 +6,8 @@ export function withHelpers(file: string, checkout = "."): string[] {
   const reached = new Set([file]);
   for (const path of reached) {
     const text = readFileSync(join(checkout, path), "utf8");
-    for (const [, relative] of text.matchAll(/^import (?!type )[^;]* from "(\.[^"]*)"/gm)) {
-      const imported = `${join(dirname(path), relative!)}.ts`;
+    for (const [, name = ""] of text.matchAll(/^import (?!type )[^;]* from "([.#][^"]*)"/gm)) {
+      const imported = `${name.startsWith("#") ? name.slice(1) : join(dirname(path), name)}.ts`;
       if (imported.startsWith("test/") && existsSync(join(checkout, imported)))
         reached.add(imported);
     }

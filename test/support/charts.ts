@@ -58,7 +58,7 @@ export function crd(kind: string, fields: readonly string[], version = "v1") {
   const plural = `${kind.toLowerCase()}s`;
   const spec = {
     type: "object",
-    properties: Object.fromEntries(fields.map((one) => [one, { type: "string" }])),
+    properties: Object.fromEntries(fields.map((field) => [field, { type: "string" }])),
   };
   const schema = { openAPIV3Schema: { type: "object", properties: { spec } } };
   return {

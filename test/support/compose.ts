@@ -18,8 +18,8 @@ const site = {
 function readerOf(files: Files): ReadPath {
   return (path) => {
     if (path in files) return { isFolder: false, text: files[path]! };
-    const below = Object.keys(files).filter((it) => it.startsWith(`${path}/`));
-    const entries = [...new Set(below.map((it) => posix.relative(path, it).split("/")[0]!))];
+    const below = Object.keys(files).filter((file) => file.startsWith(`${path}/`));
+    const entries = [...new Set(below.map((file) => posix.relative(path, file).split("/")[0]!))];
     return entries.length > 0 ? { isFolder: true, entries } : undefined;
   };
 }
@@ -47,7 +47,7 @@ export function imported(
   );
   const said = report.join("\n");
   const section = (title: string) =>
-    (said.split("\n\n").find((it) => it.startsWith(title)) ?? "")
+    (said.split("\n\n").find((paragraph) => paragraph.startsWith(title)) ?? "")
       .split("\n")
       .slice(1)
       .map((line) => line.trim());

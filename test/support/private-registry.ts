@@ -105,7 +105,7 @@ export class PrivateRegistry {
   async pushImage(name: string, tag: string, image: PushedImage | PushedImage[]): Promise<string> {
     if (!Array.isArray(image)) return (await this.pushPlatform(name, image, tag)).digest.slice(7);
     const manifests = [];
-    for (const one of image) manifests.push(await this.pushPlatform(name, one));
+    for (const platform of image) manifests.push(await this.pushPlatform(name, platform));
     return (await this.pushManifest(name, "index", { manifests }, tag)).digest.slice(7);
   }
 

@@ -64,7 +64,7 @@ test("an input from another resource's output is an edge, and is secret only if 
     const key = new tls.PrivateKey("key", { algorithm: "ED25519" });
     new Thing("user", { open: key.publicKeyOpenssh, closed: pulumi.secret(key.privateKeyPem) });
   });
-  const user = recording.one("croft:test:Thing", "user");
+  const user = recording.lookUp("croft:test:Thing", "user");
   expect(user.dependsOn).toEqual(["tls:index/privateKey:PrivateKey key"]);
   expect(user.secrets).toEqual(["closed"]);
   expect(String(user.inputs["open"])).toMatch(/^ssh-ed25519 /);

@@ -33,7 +33,7 @@ export interface Recording {
   /** Resources of one type, sorted by name. */
   of(type: string): readonly Recorded[];
   /** @throws Error if there is none or more than one */
-  one(type: string, name: string): Recorded;
+  lookUp(type: string, name: string): Recorded;
   /** Stack outputs of the program, plain. */
   readonly outputs: Readonly<Record<string, unknown>>;
   /** Names of the outputs that hold a secret, sorted. */
@@ -184,7 +184,7 @@ export async function record(
     names: recorded.map((r) => `${r.type} ${r.name}`).sort(),
     of: (type) =>
       recorded.filter((r) => r.type === type).sort((a, b) => (a.name < b.name ? -1 : 1)),
-    one(type, name) {
+    lookUp(type, name) {
       const found = recorded.filter((r) => r.type === type && r.name === name);
       if (found.length !== 1) throw new Error(`${found.length} resources are ${type} ${name}`);
       return found[0]!;

@@ -1,12 +1,6 @@
 /** Has each resource describe its step. */
-import type {
-  Change,
-  Describer,
-  Describers,
-  Description,
-  Operation,
-} from "../../../provider/description";
-import type { Properties } from "../../../provider/kind";
+import type { Change, Describer, Describers, Description, Operation } from "#provider/description";
+import type { Properties } from "#provider/kind";
 import type { Step } from "./events";
 import { describeEdits, renderDrift } from "./fields";
 

@@ -1,6 +1,6 @@
 /** Groups the descriptions of steps by release, host and layer. */
-import type { Description, Subject } from "../../../provider/description";
-import { typesIn } from "../../../provider/urn";
+import type { Description, Subject } from "#provider/description";
+import { typesIn } from "#provider/urn";
 import type { DescribedStep } from "./describe";
 import type { Step } from "./events";
 
@@ -46,8 +46,9 @@ const signs: Partial<Record<Step["op"], Entry["sign"]>> = { create: "+", delete:
 const isOfSubject = ({ descriptions }: Pick<DescribedStep, "descriptions">) =>
   descriptions[0]?.isSubject === true;
 
-const subjectsFirst = (one: DescribedStep, other: DescribedStep) =>
-  Number(isOfSubject(other)) - Number(isOfSubject(one)) || (one.step.urn < other.step.urn ? -1 : 1);
+const subjectsFirst = (step: DescribedStep, other: DescribedStep) =>
+  Number(isOfSubject(other)) - Number(isOfSubject(step)) ||
+  (step.step.urn < other.step.urn ? -1 : 1);
 
 export function titleOf(subject: Subject | undefined, step: Step): Pick<Entry, "kind" | "name"> {
   if (subject === undefined) return { kind: "layer", name: layerOf(step) };

@@ -5,12 +5,12 @@ import type {
   OpType,
   StepEventMetadata,
 } from "@pulumi/pulumi/automation";
-import { driftedPaths, originTexts, related } from "../../../provider/drift-origin";
-import { sameValue } from "../../../provider/grpc/detailed-diff";
-import type { Properties } from "../../../provider/kind";
-import { isAdoption } from "../../../provider/preview-check";
-import { rows } from "../../../provider/text";
-import { nameIn } from "../../../provider/urn";
+import { driftedPaths, originTexts, related } from "#provider/drift-origin";
+import { sameValue } from "#provider/grpc/detailed-diff";
+import type { Properties } from "#provider/kind";
+import { isAdoption } from "#provider/preview-check";
+import { rows } from "#provider/text";
+import { nameIn } from "#provider/urn";
 
 /** What a run would do with one resource. */
 export interface Step {

@@ -1,8 +1,8 @@
 import { diffLines } from "diff";
-import type { Describer } from "../../../provider/description";
-import { keysOfPath, sameValue, topLevel } from "../../../provider/grpc/detailed-diff";
-import { isUnknown, SIGNATURE_KEY } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/kind";
+import type { Describer } from "#provider/description";
+import { keysOfPath, sameValue, topLevel } from "#provider/grpc/detailed-diff";
+import { isUnknown, SIGNATURE_KEY } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/kind";
 import type { Step } from "./events";
 
 const isHidden = (value: unknown) =>

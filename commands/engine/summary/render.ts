@@ -1,7 +1,7 @@
 import type { DiagnosticEvent } from "@pulumi/pulumi/automation";
-import { type Description, effectLabels, effectWarnings } from "../../../provider/description";
-import { UNKNOWN } from "../../../provider/grpc/sentinels";
-import { nameIn } from "../../../provider/urn";
+import { type Description, effectLabels, effectWarnings } from "#provider/description";
+import { UNKNOWN } from "#provider/grpc/sentinels";
+import { nameIn } from "#provider/urn";
 import { printable } from "../../table";
 import { type DescribedStep, describeStep } from "./describe";
 import { entriesOf, type Entry } from "./entries";
@@ -113,7 +113,7 @@ async function describeChanges({ steps, exposure }: Preview): Promise<DescribedS
   const changes = [...steps.filter(isChange), ...(exposure ? [exposure] : [])];
   if (changes.length === 0) return [];
   // It loads all kinds, which an empty preview can do without.
-  const { loadDescribers } = await import("../../../components/describers.js");
+  const { loadDescribers } = await import("#components/describers");
   const describers = await loadDescribers();
   return changes.map((step) => describeStep(step, describers));
 }

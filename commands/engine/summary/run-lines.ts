@@ -1,6 +1,6 @@
 /** Turns the events of a run into a line for each step that changes something. */
 import type { DiagnosticEvent, EngineEvent, StepEventMetadata } from "@pulumi/pulumi/automation";
-import type { Describers } from "../../../provider/description";
+import type { Describers } from "#provider/description";
 import { describeStep } from "./describe";
 import { titleOf } from "./entries";
 import {
@@ -58,7 +58,7 @@ export class RunLines {
     if (diagnosticEvent) return this.note(diagnosticEvent);
     if (summaryEvent === undefined) return [];
     const counts = Object.entries(summaryEvent.resourceChanges ?? {})
-      .sort(([one], [other]) => Number(one === "same") - Number(other === "same"))
+      .sort(([left], [right]) => Number(left === "same") - Number(right === "same"))
       .map(
         ([op, count]) => `${count} ${op === "same" ? "unchanged" : `${op.replace(/e$/, "")}ed`}`,
       );

@@ -1,5 +1,5 @@
 import type { EngineEvent } from "@pulumi/pulumi/automation";
-import type { Describers } from "../../../provider/description";
+import type { Describers } from "#provider/description";
 import { printable } from "../../table";
 import { RunLines } from "./run-lines";
 import { shownMessages, showStatusLine } from "./screen";
@@ -47,5 +47,5 @@ export class StepDisplay {
 
 /** Only for the first change, since loading all kinds would slow down the start of Pulumi. */
 async function loadDescribers(): Promise<Describers> {
-  return (await import("../../../components/describers.js")).loadDescribers();
+  return (await import("#components/describers")).loadDescribers();
 }

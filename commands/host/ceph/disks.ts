@@ -1,8 +1,8 @@
 /** Chooses the disks that a new machine gives to Ceph. It erases none. */
-import { type DiskFacts, diskRefusal } from "../../../components/storage";
-import { size } from "../../../components/units";
+import { type DiskFacts, diskRefusal } from "#components/storage/index";
+import { size } from "#components/units";
 import { UsageError } from "../../command-line";
-import { decides } from "../../questions";
+import { confirm } from "../../questions";
 import type { Dialogue } from "../../run";
 
 export interface DiskSituation {
@@ -73,6 +73,6 @@ export async function chooseDisks(
     }),
     naming,
   ].join("\n");
-  if (await decides(dialogue, offer, "Use them for Ceph?")) return chosen;
+  if (await confirm(dialogue, offer, "Use them for Ceph?")) return chosen;
   throw new UsageError(`Nothing was changed. ${naming}`);
 }

@@ -1,11 +1,11 @@
 /** What the replacement of hosts means for Ceph; pure. */
-import { type ClusterFacts, leavingOsds, planStorage } from "../../../components/storage";
-import { listNames } from "../../../components/units";
-import { isBackedUp, isInFolders, siteVolumes } from "../../../components/volumes";
-import { type Host, type Site, withRole } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
-import { isWithin } from "../../../inventory/validate/mounts";
-import { accessOf } from "../../../provider/access";
+import { type ClusterFacts, leavingOsds, planStorage } from "#components/storage/index";
+import { listNames } from "#components/units";
+import { isBackedUp, isInFolders, siteVolumes } from "#components/volumes/index";
+import { type Host, type Site, withRole } from "#inventory/site";
+import { command } from "#inventory/suggest";
+import { isWithin } from "#inventory/validate/mounts";
+import { accessOf } from "#provider/access";
 import { resourcesIn } from "../../stack-state";
 
 export interface CephPlan {

@@ -7,10 +7,10 @@ import {
   outagesOf,
   purgeReplaced,
   until,
-} from "../../../components/storage";
-import { counted } from "../../../components/units";
-import { mountingHosts } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
+} from "#components/storage/index";
+import { counted } from "#components/units";
+import { mountingHosts } from "#inventory/site";
+import { accessOf } from "#provider/access";
 import { UsageError } from "../../command-line";
 import type { CommandContext } from "../../run";
 import { type SiteContext, siteOfStack, withSession } from "../../site";

@@ -4,14 +4,14 @@ import {
   inspectDisk,
   readClusterOrSilence,
   requireOkToStop,
-} from "../../../components/storage";
-import { type Host, type Site, withRole } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
-import { accessOf } from "../../../provider/access";
-import type { Session } from "../../../provider/kind";
+} from "#components/storage/index";
+import { type Host, type Site, withRole } from "#inventory/site";
+import { command } from "#inventory/suggest";
+import { accessOf } from "#provider/access";
+import type { Session } from "#provider/kind";
 import { UsageError } from "../../command-line";
 import { machineScript } from "../../init/script";
-import { decides } from "../../questions";
+import { confirm } from "../../questions";
 import type { SiteContext } from "../../site";
 import type { Prepared } from "../machines";
 import { withOffline } from "../plan";
@@ -102,7 +102,7 @@ async function confirmNewCluster(context: SiteContext): Promise<void> {
     "If a former machine can still be started, answer no. These data are not restored:",
     ...withoutBackup(context.site).map((line) => `  ${line}`),
   ].join("\n");
-  if (!(await decides(context, situation, "Create a new Ceph?")))
+  if (!(await confirm(context, situation, "Create a new Ceph?")))
     throw new UsageError("Nothing was changed.");
 }
 

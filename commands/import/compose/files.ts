@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { homedir } from "node:os";
-import { readText, TextFileError } from "../../../inventory/text-file";
+import { readText, TextFileError } from "#inventory/text-file";
 import { UsageError } from "../../command-line";
 
 /** What is at a path on the workstation. */

@@ -1,5 +1,5 @@
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { isRemoteContext } from "../../../components/releases";
+import { isRemoteContext } from "#components/releases/index";
 import { type Note, shortList } from "../notes";
 import { type ReadPath, refusal, textOf } from "./files";
 import { asPath, below, merged, rebasedFile, withExtended } from "./merge";
@@ -34,15 +34,15 @@ export function loadProject(path: string, readPath: ReadPath, envFile?: string):
   if (Object.keys(file.services).length === 0)
     throw refusal([main.fault(["services"], noServices)]);
   const having = (service: unknown) =>
-    loader.files.filter((it) => Object.hasOwn(it.file.services, String(service)));
+    loader.files.filter((file) => Object.hasOwn(file.file.services, String(service)));
   return {
     name: (main.variables.get("COMPOSE_PROJECT_NAME") || file.name) ?? "",
     file,
     variables: main.variables,
-    variablesFor: (service) => new Map(having(service).flatMap((it) => [...it.variables])),
+    variablesFor: (service) => new Map(having(service).flatMap((parsed) => [...parsed.variables])),
     notes: [
-      ...overrides.map((it) => ({
-        text: `${basename(it)} is merged into it, as Compose does`,
+      ...overrides.map((override) => ({
+        text: `${basename(override)} is merged into it, as Compose does`,
         breaks: false,
       })),
       ...[...loader.gaps].map(([why, names]) => ({
@@ -84,7 +84,7 @@ class Loader {
   load(chain: readonly Part[]): ComposeFile {
     const { paths, folder } = chain.at(-1)!;
     const variables = this.variablesOf(chain);
-    const envFiles = chain.flatMap((it) => this.envFilesOf(it));
+    const envFiles = chain.flatMap((part) => this.envFilesOf(part));
     const why =
       envFiles.length > 0 ? `not in ${shortList(envFiles)}` : `${join(folder, ".env")} is missing`;
     const read = (path: string) =>
@@ -110,15 +110,15 @@ class Loader {
 
   private includedBy({ file, fault }: Parsed, chain: readonly Part[]): ComposeFile[] {
     const here = (path: string) => below(chain.at(-1)!.folder, path);
-    const open = chain.map(({ paths }) => paths.map((it) => resolve(it)).join());
+    const open = chain.map(({ paths }) => paths.map((path) => resolve(path)).join());
     return (file.include ?? []).map(({ path, project_directory, env_file = [] }, index) => {
       const refused = (reason: string) => refusal([fault(["include", index], reason)]);
       if (path.some(isRemoteContext))
         throw refused("is a URL; download the file, and write its path");
       const paths = path.map(here);
-      const missing = paths.find((it) => !this.readPath(it));
+      const missing = paths.find((path) => !this.readPath(path));
       if (missing) throw refused(`${missing} does not exist; copy it from the old machine`);
-      if (open.includes(paths.map((it) => resolve(it)).join()))
+      if (open.includes(paths.map((path) => resolve(path)).join()))
         throw refused("is circular; remove it");
       const folder = project_directory ?? dirname(path[0]!);
       const part = { paths, folder: here(folder), envFiles: env_file.map(here) };
@@ -140,7 +140,7 @@ class Loader {
       ["PWD", asPath(relative(chain.at(-1)!.folder, this.root) || ".")],
     ]);
     const written = chain.reduce<Variables>((outer, part) => {
-      const texts = this.envFilesOf(part).map((it) => textOf(it, this.readPath(it)));
+      const texts = this.envFilesOf(part).map((file) => textOf(file, this.readPath(file)));
       const own = texts.reduce<Variables>(
         (before, text) =>
           new Map([...before, ...parseEnv(text, new Map([...places, ...before]), outer)]),

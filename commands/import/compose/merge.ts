@@ -1,8 +1,8 @@
 import { dirname, join } from "node:path";
-import { isRemoteContext } from "../../../components/releases";
-import { isMapping } from "../../../inventory/is-mapping";
-import { ownValue } from "../../../inventory/source";
-import { didYouMean } from "../../../inventory/suggest";
+import { isRemoteContext } from "#components/releases/index";
+import { isMapping } from "#inventory/is-mapping";
+import { ownValue } from "#inventory/source";
+import { didYouMean } from "#inventory/suggest";
 import { refusal } from "./files";
 import type { Parsed } from "./parse";
 import { type ComposeFile, isPath, isRelative, type Service } from "./service";
@@ -47,12 +47,12 @@ function rebased(service: Service, folder: string): Service {
     ...service,
     ...(build &&
       !isRemoteContext(context) && { build: { ...build, context: below(folder, context) } }),
-    volumes: volumes.map((it) =>
-      it.source && (it.type === "bind" || isPath(it.source))
-        ? { ...it, source: asPath(below(folder, it.source)) }
-        : it,
+    volumes: volumes.map((volume) =>
+      volume.source && (volume.type === "bind" || isPath(volume.source))
+        ? { ...volume, source: asPath(below(folder, volume.source)) }
+        : volume,
     ),
-    env_file: env_file.map((it) => ({ ...it, path: below(folder, it.path) })),
+    env_file: env_file.map((file) => ({ ...file, path: below(folder, file.path) })),
   };
 }
 
@@ -60,17 +60,20 @@ function rebased(service: Service, folder: string): Service {
 export function rebasedFile(file: ComposeFile, folder: string): ComposeFile {
   const each = <Entry>(
     section: Record<string, Entry> | null | undefined,
-    change: (it: Entry) => Entry,
-  ) => Object.fromEntries(Object.entries(section ?? {}).map(([name, it]) => [name, change(it)]));
+    change: (entry: Entry) => Entry,
+  ) =>
+    Object.fromEntries(Object.entries(section ?? {}).map(([name, entry]) => [name, change(entry)]));
   const contents = (section: ComposeFile["secrets"]) =>
-    each(section, (it) => (it?.file ? { ...it, file: below(folder, it.file) } : it));
+    each(section, (resource) =>
+      resource?.file ? { ...resource, file: below(folder, resource.file) } : resource,
+    );
   return {
-    services: each(file.services, (it) => rebased(it, folder)),
+    services: each(file.services, (service) => rebased(service, folder)),
     networks: file.networks,
-    volumes: each(file.volumes, (it) => {
-      const { device, o } = it?.driver_opts ?? {};
-      if (!device || !o?.includes("bind")) return it;
-      return { ...it, driver_opts: { ...it?.driver_opts, device: below(folder, device) } };
+    volumes: each(file.volumes, (volume) => {
+      const { device, o } = volume?.driver_opts ?? {};
+      if (!device || !o?.includes("bind")) return volume;
+      return { ...volume, driver_opts: { ...volume?.driver_opts, device: below(folder, device) } };
     }),
     secrets: contents(file.secrets),
     configs: contents(file.configs),
@@ -80,11 +83,16 @@ export function rebasedFile(file: ComposeFile, folder: string): ComposeFile {
 /** Mappings are merged and lists concatenated, but a command is replaced, and so is a mount with the same target. */
 export function merged<Value>(base: Value, over: Value, field = ""): Value {
   if (Array.isArray(base) && Array.isArray(over) && !/^(command|entrypoint|test)$/.test(field)) {
-    const key = (it: unknown) =>
-      isMapping(it) && typeof it["target"] === "string" ? it["target"] : JSON.stringify(it);
-    return [...new Map([...base, ...over].map((it) => [key(it), it])).values()] as Value;
+    const key = (entry: unknown) =>
+      isMapping(entry) && typeof entry["target"] === "string"
+        ? entry["target"]
+        : JSON.stringify(entry);
+    return [...new Map([...base, ...over].map((entry) => [key(entry), entry])).values()] as Value;
   }
   if (!isMapping(base) || !isMapping(over)) return over ?? base ?? over;
-  const both = Object.entries(over).map(([key, it]) => [key, merged(ownValue(base, key), it, key)]);
+  const both = Object.entries(over).map(([key, value]) => [
+    key,
+    merged(ownValue(base, key), value, key),
+  ]);
   return { ...base, ...Object.fromEntries(both) } as Value;
 }

@@ -1,10 +1,10 @@
 import { type Document, isNode, LineCounter, parseDocument, visit } from "yaml";
-import { type Path, pathText, renderFault } from "../../../inventory/fault";
-import { isMapping } from "../../../inventory/is-mapping";
-import { parseYaml } from "../../../inventory/parse";
-import { ownValue } from "../../../inventory/source";
-import { type SyntaxFault, syntaxFaults } from "../../../inventory/syntax-faults";
-import { allAliases, characterFault, expansionFault } from "../../../inventory/yaml-limits";
+import { type Path, pathText, renderFault } from "#inventory/fault";
+import { isMapping } from "#inventory/is-mapping";
+import { parseYaml } from "#inventory/parse";
+import { ownValue } from "#inventory/source";
+import { type SyntaxFault, syntaxFaults } from "#inventory/syntax-faults";
+import { allAliases, characterFault, expansionFault } from "#inventory/yaml-limits";
 import { refusal } from "./files";
 import { type ComposeFile, composeFile, serviceFields } from "./service";
 
@@ -50,7 +50,7 @@ export function parseFile(file: string, text: string, fill: (text: string) => st
   if (error?.code === "DUPLICATE_KEY") {
     const { line, col } = lineCounter.linePos(error.pos[0]);
     const { faults } = parseYaml({ file, text }, "`services`");
-    const same = faults.find((it) => it.line === line && it.column === col);
+    const same = faults.find((fault) => fault.line === line && fault.column === col);
     // The inventory's parser does not look into `x-` sections.
     throw refusal([
       same
@@ -106,7 +106,8 @@ function isOldestFormat(data: unknown): boolean {
     isMapping(data) &&
     !("services" in data) &&
     Object.entries(data).some(
-      ([key, it]) => !key.startsWith("x-") && isMapping(it) && ("image" in it || "build" in it),
+      ([key, value]) =>
+        !key.startsWith("x-") && isMapping(value) && ("image" in value || "build" in value),
     )
   );
 }

@@ -5,7 +5,7 @@ import { withoutGaps } from "./variables";
 
 const text = z.string().transform((value) => withoutGaps(value));
 const flag = text.transform((value) => /^(true|yes|on)$/i.test(value));
-const texts = z.union([z.array(text), text.transform((one) => [one])]);
+const texts = z.union([z.array(text), text.transform((value) => [value])]);
 
 /** An unset variable keeps its name in a path: the user knows its value on the old machine. */
 const path = z.string().transform((value) => withoutGaps(value, (name) => `\${${name}}`));
@@ -26,7 +26,8 @@ const pairs = z.union([
 /** A mapping, or a list of its names. */
 const byName = <Entry extends z.ZodType>(entry: Entry) =>
   z.preprocess(
-    (value) => (Array.isArray(value) ? Object.fromEntries(value.map((it) => [it, null])) : value),
+    (value) =>
+      Array.isArray(value) ? Object.fromEntries(value.map((name) => [name, null])) : value,
     z.record(z.string(), entry.nullable()),
   );
 
@@ -81,7 +82,8 @@ const port = z
       .object({ target: z.string(), published: text, host_ip: text, protocol: text })
       .partial()
       .transform(
-        (it) => `${it.host_ip ?? ""}:${it.published ?? ""}:${it.target}/${it.protocol ?? "tcp"}`,
+        (mapping) =>
+          `${mapping.host_ip ?? ""}:${mapping.published ?? ""}:${mapping.target}/${mapping.protocol ?? "tcp"}`,
       ),
   ])
   .refine((written) => withoutGaps(written) !== written || parsePorts(written).length > 0)
@@ -97,8 +99,8 @@ export function sizeOf(written = ""): string | undefined {
 }
 
 const size = text
-  .refine((it) => /^0?$/.test(it) || sizeOf(it) !== undefined)
-  .transform((it) => sizeOf(it));
+  .refine((size) => /^0?$/.test(size) || sizeOf(size) !== undefined)
+  .transform((size) => sizeOf(size));
 
 /** Seconds, rounded up, of a duration like "1m30s"; NaN for any other text. */
 function secondsIn(written: string): number {
@@ -110,7 +112,7 @@ function secondsIn(written: string): number {
   );
 }
 
-const seconds = text.refine((it) => !Number.isNaN(secondsIn(it))).transform(secondsIn);
+const seconds = text.refine((duration) => !Number.isNaN(secondsIn(duration))).transform(secondsIn);
 
 const mount = z.preprocess(
   (value) => {
@@ -141,8 +143,10 @@ const build = orOnly(
 const envFile = orOnly("path", z.object({ path, required: flag.optional() }));
 /** Kubernetes counts in thousandths of a core. 0 means no limit. */
 const cores = text
-  .refine((it) => /^(\d+\.?\d*|\.\d+)?$/.test(it))
-  .transform((it) => (Number(it) ? Math.max(0.01, Number(Number(it).toFixed(3))) : undefined));
+  .refine((cpus) => /^(\d+\.?\d*|\.\d+)?$/.test(cpus))
+  .transform((cpus) =>
+    Number(cpus) ? Math.max(0.01, Number(Number(cpus).toFixed(3))) : undefined,
+  );
 const limits = z.looseObject({ memory: size, cpus: cores }).partial();
 
 /** The fields that the import reads. Each description is an example, shown in the error for an invalid value. */
@@ -164,7 +168,7 @@ export const serviceFields = {
   entrypoint: commandArgs.describe("[/cron.sh]"),
   command: commandArgs.describe("[--verbose]"),
   environment: pairs.describe("{ TZ: Europe/Oslo }"),
-  env_file: z.preprocess((it) => [it].flat(), z.array(envFile)).describe("[db.env]"),
+  env_file: z.preprocess((value) => [value].flat(), z.array(envFile)).describe("[db.env]"),
   labels: pairs.describe("[traefik.enable=true]"),
   ports: ports.describe('["8080:80", "53:53/udp"]'),
   expose: ports.describe("[3306]"),
@@ -187,14 +191,14 @@ export const serviceFields = {
   read_only: flag.describe("true"),
   healthcheck: z
     .object({
-      test: z.union([z.array(text), text.transform((it) => ["CMD-SHELL", it])]),
+      test: z.union([z.array(text), text.transform((line) => ["CMD-SHELL", line])]),
       disable: flag,
     })
     .partial()
     .describe("{ test: [CMD, redis-cli, ping] }"),
   deploy: z
     .looseObject({
-      replicas: text.refine((it) => /^\d*$/.test(it)),
+      replicas: text.refine((digits) => /^\d*$/.test(digits)),
       labels: pairs,
       restart_policy: z.object({ condition: text }).partial().nullable(),
       resources: z.looseObject({ limits }).partial(),
@@ -207,7 +211,7 @@ const service = z.preprocess(
   // A field whose lines are all commented out is null.
   (value) =>
     typeof value === "object"
-      ? Object.fromEntries(Object.entries(value ?? {}).filter(([, it]) => it !== null))
+      ? Object.fromEntries(Object.entries(value ?? {}).filter(([, entry]) => entry !== null))
       : value,
   z.looseObject(serviceFields).partial(),
 );
@@ -217,11 +221,11 @@ const section = <Shape extends z.ZodRawShape>(shape: Shape) =>
 const external = z.union([flag, z.object({ name: text })]);
 const contents = section({ file: path, environment: text, content: text });
 
-const paths = z.preprocess((it) => [it].flat(), z.array(path));
+const paths = z.preprocess((value) => [value].flat(), z.array(path));
 const include = orOnly(
   "path",
   z.object({
-    path: paths.refine((it) => it.length > 0),
+    path: paths.refine((list) => list.length > 0),
     project_directory: path.optional(),
     env_file: paths.optional(),
   }),
@@ -230,7 +234,7 @@ const include = orOnly(
 export const composeFile = z.looseObject({
   name: text.optional(),
   include: z.array(include).nullish(),
-  services: z.preprocess((it) => it ?? {}, z.record(z.string(), service)),
+  services: z.preprocess((value) => value ?? {}, z.record(z.string(), service)),
   volumes: section({ name: text, external, driver_opts: z.record(z.string(), path) }),
   networks: section({ name: text, driver: text, external }),
   secrets: contents,

@@ -1,9 +1,9 @@
 import { spawn } from "node:child_process";
 import { text } from "node:stream/consumers";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { UsageError } from "../../command-line";
-import { commandLine, rsyncScript, type Sender } from "../../../components/lifecycle/data";
+import { commandLine, rsyncScript, type Sender } from "#components/lifecycle/data/index";
 import type { Source } from "./plan";
 
 /** The functions of data.sh. */

@@ -1,4 +1,4 @@
-import { leastFreeGibibytes } from "../../../components/kubernetes";
+import { leastFreeGibibytes } from "#components/kubernetes/index";
 import {
   type LeasedRelease,
   mirror,
@@ -7,19 +7,19 @@ import {
   type Route,
   rsync,
   withLease,
-} from "../../../components/lifecycle/data";
-import { runWatched } from "../../../components/lifecycle";
-import { isWithin } from "../../../components/releases";
-import { size } from "../../../components/units";
+} from "#components/lifecycle/data/index";
+import { runWatched } from "#components/lifecycle/index";
+import { isWithin } from "#components/releases/index";
+import { size } from "#components/units";
 import {
   type Place,
   type Volume,
   writableFoldersOn,
   writablePathsOn,
-} from "../../../components/volumes";
-import { isNode } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
-import { Pool } from "../../../provider/ssh/pool";
+} from "#components/volumes/index";
+import { isNode } from "#inventory/site";
+import { accessOf } from "#provider/access";
+import { Pool } from "#provider/ssh/pool";
 import { UsageError } from "../../command-line";
 import { agreed, type CommandContext } from "../../run";
 import type { SiteContext } from "../../site";

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { isWithin, type Release } from "../../../components/releases";
+import { isWithin, type Release } from "#components/releases/index";
 import {
   hasVolumes,
   localFolder,
@@ -7,11 +7,11 @@ import {
   sharedStorage,
   type Volume,
   volumesOf,
-} from "../../../components/volumes";
-import type { Site } from "../../../inventory/site";
-import { didYouMean } from "../../../inventory/suggest";
+} from "#components/volumes/index";
+import type { Site } from "#inventory/site";
+import { didYouMean } from "#inventory/suggest";
 import { UsageError } from "../../command-line";
-import { releaseNamed } from "../../../components/lifecycle/data";
+import { releaseNamed } from "#components/lifecycle/data/index";
 
 /** A folder of the old machine. */
 export interface Source {
@@ -50,15 +50,18 @@ export function planTarget(site: Site, arg: string): { release: Release; volume:
       `${name} has no volume; give its container \`volumes: { ${path}: 10Gi }\``,
     );
   const found = all.filter(
-    (one) => one.mountPath === posix.resolve(path) && one.container === (program ?? one.container),
+    (mount) =>
+      mount.mountPath === posix.resolve(path) && mount.container === (program ?? mount.container),
   );
   const volume = found[0]?.volume;
   if (volume === undefined) {
-    const known = all.map((one) => `${name}${program ? `/${one.container}` : ""}:${one.mountPath}`);
+    const known = all.map(
+      (mount) => `${name}${program ? `/${mount.container}` : ""}:${mount.mountPath}`,
+    );
     throw new UsageError(`${arg} is not a volume; ${didYouMean(arg, [...new Set(known)])}`);
   }
-  if (found.some((one) => one.volume !== volume)) {
-    const choices = found.map((one) => `${name}/${one.container}:${one.mountPath}`);
+  if (found.some((mount) => mount.volume !== volume)) {
+    const choices = found.map((mount) => `${name}/${mount.container}:${mount.mountPath}`);
     throw new UsageError(
       `several containers have a volume at ${path}; write ${choices.join(" or ")}`,
     );

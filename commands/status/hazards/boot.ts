@@ -1,7 +1,7 @@
 /** What works now and breaks at the next boot. */
 import { posix } from "node:path";
-import type { Site } from "../../../inventory/site";
-import { rows, words } from "../../../provider/text";
+import type { Site } from "#inventory/site";
+import { rows, words } from "#provider/text";
 import type { Hazard, Seen } from "./hazard";
 
 /** Disks that the boot waits for in vain. */

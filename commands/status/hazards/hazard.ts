@@ -1,5 +1,5 @@
-import type { Host } from "../../../inventory/site";
-import type { Answer } from "../../../provider/kind";
+import type { Host } from "#inventory/site";
+import type { Answer } from "#provider/kind";
 
 /** Something that works today and that no preview shows, but that needs a person. */
 export interface Hazard {

@@ -1,6 +1,6 @@
-import type { Host, Site } from "../../../inventory/site";
-import type { Answer, Script } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
+import type { Host, Site } from "#inventory/site";
+import type { Answer, Script } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { brokenCommandLine, goneDisks, letteredDisks, mountsByHand, noInitrd } from "./boot";
 import type { Hazard } from "./hazard";
 import { alertmanagerOf, broadSilences } from "./silences";

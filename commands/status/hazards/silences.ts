@@ -1,5 +1,5 @@
-import { inMesh, ports } from "../../../components/metrics-ports";
-import type { Host } from "../../../inventory/site";
+import { inMesh, ports } from "#components/metrics-ports";
+import type { Host } from "#inventory/site";
 import { DAY_MILLISECONDS, dayOf, type Hazard, type Seen } from "./hazard";
 
 /** An item of Alertmanager's /api/v2/silences. */
@@ -37,7 +37,10 @@ const TOLERATED_MILLISECONDS = 2 * DAY_MILLISECONDS;
 export function broadSilences({ host, facts }: Seen): Hazard[] {
   return silencesOf(facts["silences"])
     .filter(({ status, matchers }) => status.state === "active" && matchers.every(matchesAny))
-    .filter((one) => Date.parse(one.endsAt) - Date.parse(one.startsAt) > TOLERATED_MILLISECONDS)
+    .filter(
+      (silence) =>
+        Date.parse(silence.endsAt) - Date.parse(silence.startsAt) > TOLERATED_MILLISECONDS,
+    )
     .map(({ id, endsAt }) => ({
       subject: "alerts",
       problem: `a silence covers all alerts, or nearly all, until ${dayOf(Date.parse(endsAt))}`,

@@ -1,7 +1,7 @@
 /** What is healthy by itself and wrong together with something else. */
-import { namesOf } from "../../../components/health";
-import type { Role } from "../../../inventory/site";
-import { rows, words } from "../../../provider/text";
+import { namesOf } from "#components/health/index";
+import type { Role } from "#inventory/site";
+import { rows, words } from "#provider/text";
 import { DAY_MILLISECONDS, dayOf, type Hazard, type Seen } from "./hazard";
 
 /** Hosts whose systems are copies of one disk. */

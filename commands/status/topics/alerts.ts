@@ -1,5 +1,5 @@
-import { inMesh, ports } from "../../../components/metrics-ports";
-import { exampleWebhook, heartbeatAlert, receiverNames } from "../../../components/monitoring";
+import { inMesh, ports } from "#components/metrics-ports";
+import { exampleWebhook, heartbeatAlert, receiverNames } from "#components/monitoring/index";
 import {
   askedFor,
   hasTimedOut,
@@ -8,9 +8,9 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "../../../components/health";
-import type { Site } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
+} from "#components/health/index";
+import type { Site } from "#inventory/site";
+import { command } from "#inventory/suggest";
 import { statusScript } from "../script";
 
 const text = statusScript("report_body");
@@ -105,7 +105,7 @@ export const alerts: Topic = {
     const firing = all.filter(({ status }) => status.state !== "suppressed");
     // These are reported as unreachable already, or declared `offline` or `stopped`.
     const away = survey.site.hosts
-      .filter((one) => !survey.answered.some(({ host }) => host === one))
+      .filter((candidate) => !survey.answered.some(({ host }) => host === candidate))
       .map(({ name }) => name);
     const { problems, notes } = judgeNotifications(survey, watcher.host.name);
     return {

@@ -1,13 +1,13 @@
-import { copyProblem, planCopy } from "../../../components/backups";
+import { copyProblem, planCopy } from "#components/backups/index";
 import {
   askedFor,
   type Problem,
   type Questions,
   repairAdvice,
   type Survey,
-} from "../../../components/health";
-import { duration } from "../../../components/units";
-import type { Host, Site } from "../../../inventory/site";
+} from "#components/health/index";
+import { duration } from "#components/units";
+import type { Host, Site } from "#inventory/site";
 import { statusScript } from "../script";
 
 const text = statusScript("report_copy");

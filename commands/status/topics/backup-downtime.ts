@@ -1,8 +1,8 @@
-import { parseSizeNote, releaseSeries } from "../../../components/backups";
-import { databaseAt, declaredMode, volumeNamed } from "../../../components/volumes";
-import type { Problem, Survey } from "../../../components/health";
-import { duration } from "../../../components/units";
-import { shown } from "../../../inventory/one-line";
+import { parseSizeNote, releaseSeries } from "#components/backups/index";
+import { databaseAt, declaredMode, volumeNamed } from "#components/volumes/index";
+import type { Problem, Survey } from "#components/health/index";
+import { duration } from "#components/units";
+import { shown } from "#inventory/one-line";
 import { releaseBackupFacts } from "../volume-list";
 
 const LONG_SECONDS = 60;

@@ -8,19 +8,19 @@ import {
   releaseSeries,
   serverScript,
   staleHolder,
-} from "../../../components/backups";
+} from "#components/backups/index";
 import {
   askedFor,
   type Problem,
   type Questions,
   repairAdvice,
   type Survey,
-} from "../../../components/health";
-import { size } from "../../../components/units";
-import { mountCheck, parseUnmounted } from "../../../components/volumes";
-import type { Host, Site } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
-import { rows, words } from "../../../provider/text";
+} from "#components/health/index";
+import { size } from "#components/units";
+import { mountCheck, parseUnmounted } from "#components/volumes/index";
+import type { Host, Site } from "#inventory/site";
+import { command } from "#inventory/suggest";
+import { rows, words } from "#provider/text";
 
 const ON_SERVER = serverScript("report_repositories");
 const ON_CLIENT = serverScript("report_remote_catalog");

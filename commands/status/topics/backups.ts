@@ -6,7 +6,7 @@ import {
   planReleaseBackups,
   type ReleaseBackupPlan,
   releaseSeries,
-} from "../../../components/backups";
+} from "#components/backups/index";
 import {
   askedFor,
   namesOf,
@@ -15,14 +15,14 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "../../../components/health";
-import { operationOf } from "../../../components/lifecycle";
-import { allowAdvice, allows } from "../../../components/releases";
-import { counted, DAY_SECONDS, duration, size } from "../../../components/units";
-import { isWithRelease } from "../../../components/volumes";
-import { command } from "../../../inventory/suggest";
-import type { Answer } from "../../../provider/kind";
-import { rows } from "../../../provider/text";
+} from "#components/health/index";
+import { operationOf } from "#components/lifecycle/index";
+import { allowAdvice, allows } from "#components/releases/index";
+import { counted, DAY_SECONDS, duration, size } from "#components/units";
+import { isWithRelease } from "#components/volumes/index";
+import { command } from "#inventory/suggest";
+import type { Answer } from "#provider/kind";
+import { rows } from "#provider/text";
 import { statusScript } from "../script";
 import { describeSize, listVolumes, parseSizes, releaseBackupFacts } from "../volume-list";
 import { copyOf, copyQuestions } from "./backup-copy";

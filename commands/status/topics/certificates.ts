@@ -3,9 +3,9 @@ import {
   certificateExpiries,
   renewalDays,
   urgentDays,
-} from "../../../components/kubernetes";
-import { urlOf, webAppRoutes } from "../../../components/web";
-import { isNode } from "../../../inventory/site";
+} from "#components/kubernetes/index";
+import { urlOf, webAppRoutes } from "#components/web/index";
+import { isNode } from "#inventory/site";
 import {
   askedFor,
   lacksIngress,
@@ -13,9 +13,9 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "../../../components/health";
+} from "#components/health/index";
 import { statusScript } from "../script";
-import { DAY_SECONDS, duration } from "../../../components/units";
+import { DAY_SECONDS, duration } from "#components/units";
 
 const questions = { certificates: { text: statusScript("report_certificates") } };
 /** `pulumi up` renews far earlier, but a site that is left alone needs nobody until then. */
@@ -37,9 +37,9 @@ export const certificates: Topic = {
 
   judge(survey) {
     const left = ({ end = 0 }: Certificate) => end - survey.now.getTime() / 1000;
-    const standing = (one: Certificate) => {
-      if (one.end === undefined) return "is missing";
-      return left(one) < 0 ? "has expired" : `expires in ${duration(left(one))}`;
+    const standing = (certificate: Certificate) => {
+      if (certificate.end === undefined) return "is missing";
+      return left(certificate) < 0 ? "has expired" : `expires in ${duration(left(certificate))}`;
     };
     const all = [...ofNodes(survey), ...ofWebApps(survey)].sort((a, b) => left(a) - left(b));
     const [first] = all;
@@ -47,13 +47,16 @@ export const certificates: Topic = {
     return {
       summary: `the first ${standing(first)} (${first.subject})`,
       problems: all
-        .filter((one) => left(one) < one.dueSeconds)
+        .filter((certificate) => left(certificate) < certificate.dueSeconds)
         // A node has a dozen, which end together.
-        .filter((one, at, due) => due.findIndex(({ subject }) => subject === one.subject) === at)
-        .map((one) => ({
-          subject: one.subject,
-          problem: `${one.what} ${standing(one)}`,
-          advice: one.advice,
+        .filter(
+          (certificate, at, due) =>
+            due.findIndex(({ subject }) => subject === certificate.subject) === at,
+        )
+        .map((certificate) => ({
+          subject: certificate.subject,
+          problem: `${certificate.what} ${standing(certificate)}`,
+          advice: certificate.advice,
         })),
     };
   },

@@ -1,7 +1,7 @@
-import { planReleaseBackups } from "../../../components/backups";
-import type { Problem, Survey } from "../../../components/health";
-import { duration } from "../../../components/units";
-import { command } from "../../../inventory/suggest";
+import { planReleaseBackups } from "#components/backups/index";
+import type { Problem, Survey } from "#components/health/index";
+import { duration } from "#components/units";
+import { command } from "#inventory/suggest";
 import { releaseBackupFacts } from "../volume-list";
 
 /** What the notes of `croft drill` say: when each release last passed, which has failed since, and which has a copy. */

@@ -4,10 +4,10 @@ import {
   repairAdvice,
   type Survey,
   type Topic,
-} from "../../../components/health";
-import { describeUnable, READ } from "../../../components/network-policies";
-import { isNode } from "../../../inventory/site";
-import { rows } from "../../../provider/text";
+} from "#components/health/index";
+import { describeUnable, READ } from "#components/network-policies/index";
+import { isNode } from "#inventory/site";
+import { rows } from "#provider/text";
 
 /** The cluster's topic, with the nodes that do not enforce NetworkPolicies. Each node answers for itself, also without the API. */
 export const withEnforcers = (cluster: Topic): Topic => ({

@@ -6,16 +6,16 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "../../../components/health";
-import { troubleOf } from "../../../components/kubernetes";
+} from "#components/health/index";
+import { troubleOf } from "#components/kubernetes/index";
 import {
   graceSeconds,
   nextRun,
   type ScheduledJob,
   scheduledJobs,
-} from "../../../components/releases";
-import { counted, duration } from "../../../components/units";
-import { rows } from "../../../provider/text";
+} from "#components/releases/index";
+import { counted, duration } from "#components/units";
+import { rows } from "#provider/text";
 import { statusScript } from "../script";
 
 const text = statusScript("report_jobs");
@@ -75,9 +75,9 @@ function problemsOf(job: ScheduledJob, listed: readonly Listed[], survey: Survey
     return [{ subject, problem: "has no CronJob", advice: repairAdvice(survey) }];
   const runs = near
     .filter(({ kind, owner }) => kind === "Job" && owner === job.name)
-    .sort((one, other) => one.created.localeCompare(other.created));
+    .sort((left, right) => left.created.localeCompare(right.created));
   const found = [failure(runs, survey), miss(job, cronJob, runs, survey)];
-  return found.flatMap((one) => (one ? { subject, ...one } : []));
+  return found.flatMap((problem) => (problem ? { subject, ...problem } : []));
 }
 
 const secondsSince = (time: string | Date, { now }: Survey) =>
@@ -90,7 +90,8 @@ function failure(runs: readonly Listed[], survey: Survey) {
   if (last === undefined || end?.type !== "Failed") return undefined;
   const { namespace, name, created } = last;
   const pod = clusterObjects(survey)?.find(
-    (one) => one.namespace === namespace && one.owner === "Job" && one.namePrefix === `${name}-`,
+    (object) =>
+      object.namespace === namespace && object.owner === "Job" && object.namePrefix === `${name}-`,
   );
   const kubectl = `npx croft kubectl -- -n ${namespace}`;
   return {

@@ -1,13 +1,13 @@
-import { askedFor, type Problem, type Questions, type Survey } from "../../../components/health";
+import { askedFor, type Problem, type Questions, type Survey } from "#components/health/index";
 import {
   describeOperation,
   describeOrigin,
   isLive,
   type Lease,
   leaseLabel,
-} from "../../../components/lifecycle";
-import { duration } from "../../../components/units";
-import type { Host, Site } from "../../../inventory/site";
+} from "#components/lifecycle/index";
+import { duration } from "#components/units";
+import type { Host, Site } from "#inventory/site";
 import { statusScript } from "../script";
 
 const text = statusScript("report_leases");

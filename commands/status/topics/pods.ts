@@ -5,10 +5,10 @@ import {
   repairAdvice,
   type Survey,
   type Topic,
-} from "../../../components/health";
-import { type ClusterObject, shouldRun } from "../../../components/kubernetes";
-import { counted, DAY_SECONDS, duration } from "../../../components/units";
-import { rows } from "../../../provider/text";
+} from "#components/health/index";
+import { type ClusterObject, shouldRun } from "#components/kubernetes/index";
+import { counted, DAY_SECONDS, duration } from "#components/units";
+import { rows } from "#provider/text";
 import { statusScript } from "../script";
 import { runningOperations } from "./operations";
 
@@ -78,14 +78,17 @@ function evictionsOf(pods: readonly ClusterObject[], survey: Survey) {
       // A pod that its node has refused has no conditions.
       time: [
         metadata.creationTimestamp,
-        ...conditions.flatMap((one) => one.lastTransitionTime ?? []),
+        ...conditions.flatMap((condition) => condition.lastTransitionTime ?? []),
       ]
         .sort()
         .at(-1),
       message,
     }));
   return [...ofEvents, ...ofPods]
-    .map((one) => ({ ...one, age: (survey.now.getTime() - Date.parse(one.time ?? "")) / 1000 }))
+    .map((failure) => ({
+      ...failure,
+      age: (survey.now.getTime() - Date.parse(failure.time ?? "")) / 1000,
+    }))
     .filter(({ age }) => age <= EVICTION_SECONDS)
     .sort((a, b) => a.age - b.age);
 }
@@ -96,7 +99,7 @@ function evictionProblems(pods: readonly ClusterObject[], survey: Survey): Probl
   return [...new Set(all.map(({ node }) => node))].map((subject) => {
     const own = all.filter(({ node }) => node === subject);
     const { pod, age, message } = own[0]!;
-    const others = new Set(own.map((one) => one.pod)).size - 1;
+    const others = new Set(own.map((failure) => failure.pod)).size - 1;
     const more = others > 0 ? `, and ${counted(others, "other")} before it` : "";
     return {
       subject,

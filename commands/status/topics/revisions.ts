@@ -5,15 +5,15 @@ import {
   repairAdvice,
   type Survey,
   type Topic,
-} from "../../../components/health";
-import { shouldRun } from "../../../components/kubernetes";
+} from "#components/health/index";
+import { shouldRun } from "#components/kubernetes/index";
 import {
   checkedAnnotation,
   type Release,
   renderLog,
   skipDeleteHooksAdvice,
-} from "../../../components/releases";
-import { rows } from "../../../provider/text";
+} from "#components/releases/index";
+import { rows } from "#provider/text";
 import { statusScript } from "../script";
 import { runningOperations } from "./operations";
 

@@ -5,10 +5,10 @@ import {
   repairAdvice,
   type Topic,
   unknown,
-} from "../../../components/health";
-import { duration } from "../../../components/units";
-import { planUps, units, type UpsPlan } from "../../../components/ups";
-import { rows, words } from "../../../provider/text";
+} from "#components/health/index";
+import { duration } from "#components/units";
+import { planUps, units, type UpsPlan } from "#components/ups/index";
+import { rows, words } from "#provider/text";
 import { statusScript } from "../script";
 
 const text = statusScript("report_ups");

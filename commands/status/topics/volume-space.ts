@@ -1,12 +1,12 @@
 /** What takes more space than the inventory says: volumes above their size, and the leftovers of restores and moves. */
-import { askedFor, type Problem, type Questions, type Survey } from "../../../components/health";
-import { sharedFilesOf } from "../../../components/shared-files";
-import { size } from "../../../components/units";
-import { chartClaims, declaredSizes, pathsOn, planVolumes } from "../../../components/volumes";
-import type { Host, Site } from "../../../inventory/site";
-import { isWithin } from "../../../inventory/validate/mounts";
-import { quote } from "../../../provider/shell-file";
-import { rows, words } from "../../../provider/text";
+import { askedFor, type Problem, type Questions, type Survey } from "#components/health/index";
+import { sharedFilesOf } from "#components/shared-files";
+import { size } from "#components/units";
+import { chartClaims, declaredSizes, pathsOn, planVolumes } from "#components/volumes/index";
+import type { Host, Site } from "#inventory/site";
+import { isWithin } from "#inventory/validate/mounts";
+import { quote } from "#provider/shell-file";
+import { rows, words } from "#provider/text";
 import { statusScript } from "../script";
 import { describeSize, parseSizes, type Volume } from "../volume-list";
 

@@ -5,14 +5,14 @@ import {
   releaseOfContainer,
   type Survey,
   type Topic,
-} from "../../../components/health";
+} from "#components/health/index";
 import {
   allowedLosses,
   keepingAdvice,
   parseUnkept,
   unkeptProbe,
-} from "../../../components/kubernetes";
-import { foldersAdvice, pathVolumes } from "../../../components/lifecycle/data";
+} from "#components/kubernetes/index";
+import { foldersAdvice, pathVolumes } from "#components/lifecycle/data/index";
 import {
   allowAdvice,
   allows,
@@ -20,8 +20,8 @@ import {
   unmountedProbe,
   unmountedProblems,
   writablePaths,
-} from "../../../components/releases";
-import { counted } from "../../../components/units";
+} from "#components/releases/index";
+import { counted } from "#components/units";
 import {
   describeMissing,
   directoryOn,
@@ -35,11 +35,11 @@ import {
   sharedStorage,
   volumeHosts,
   volumesDirectory,
-} from "../../../components/volumes";
-import type { Host, Site } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
-import { quote } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+} from "#components/volumes/index";
+import type { Host, Site } from "#inventory/site";
+import { command } from "#inventory/suggest";
+import { quote } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { statusScript } from "../script";
 import { describeSize, listVolumes, type Volume } from "../volume-list";
 import { leftovers, oversized, spaceQuestions } from "./volume-space";

@@ -1,4 +1,4 @@
-import { shellScripts } from "../../../provider/shell-file";
+import { shellScripts } from "#provider/shell-file";
 import { backupConstants, releasesScriptPath } from "./places";
 
 /** Shell text after which Borg can open the host's repository. */

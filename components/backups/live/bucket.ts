@@ -1,4 +1,4 @@
-import type { Answer } from "../../../provider/kind";
+import type { Answer } from "#provider/kind";
 import { DAY_SECONDS, duration } from "../../units";
 import { renameWorkaround } from "./places";
 

@@ -1,5 +1,5 @@
-import { shellScripts } from "../../../provider/shell-file";
-import { rows, words } from "../../../provider/text";
+import { shellScripts } from "#provider/shell-file";
+import { rows, words } from "#provider/text";
 import { backupConstants } from "./places";
 
 /** The functions of server.sh. */
@@ -14,7 +14,9 @@ export const serverScript = shellScripts(__dirname, "server.sh", {
  * @returns undefined if the holder may run on one of them
  */
 export function staleHolder(reports: readonly (string | undefined)[]): string | undefined {
-  const absent = rows(reports[0]).find((row) => reports.every((one) => rows(one).includes(row)));
+  const absent = rows(reports[0]).find((row) =>
+    reports.every((report) => rows(report).includes(row)),
+  );
   const [host, pid] = words(absent);
   return host && `process ${pid} of ${host.replace(/@\d+$/, "")}`;
 }

@@ -1,5 +1,5 @@
 import { unescape } from "node:querystring";
-import { rows, words } from "../../../provider/text";
+import { rows, words } from "#provider/text";
 
 /** The lines of a note on the sizes of a backup, as sizes.sh writes them. */
 export function parseSizeNote(note: string | undefined) {

@@ -1,4 +1,4 @@
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import { allows } from "../../releases/schema/allowances";
 import { isSystemPath } from "../../volumes/backup-modes";
 import { claimsVolumes } from "../../volumes/plan";
@@ -27,6 +27,6 @@ export function withAllReleases(site: Site): Site {
       before: {},
       ...(chart && { mayBeStateless: true }),
     }));
-  const releases = [...listed, ...others].sort((one, other) => (one.name < other.name ? -1 : 1));
+  const releases = [...listed, ...others].sort((left, right) => (left.name < right.name ? -1 : 1));
   return { ...site, backups: { ...backups, releases } };
 }

@@ -11,10 +11,10 @@ import {
   statSync,
 } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { printable } from "../../../inventory/one-line";
+import { printable } from "#inventory/one-line";
 import { type Build, builtTagPrefix } from "../../releases/schema/build";
 import { size } from "../../units";
-import { readText, TextFileError } from "../../../inventory/text-file";
+import { readText, TextFileError } from "#inventory/text-file";
 import { Dockerignore } from "./dockerignore";
 
 /** Every preview reads the whole context, and every build sends it. */
@@ -165,7 +165,7 @@ function refuseSize(entries: readonly ContextEntry[], context: string, ignoreFil
   }
   const largest = [...byTop]
     .filter(([, bytes]) => bytes >= total / 100)
-    .sort(([, one], [, other]) => other - one)
+    .sort(([, left], [, right]) => right - left)
     .slice(0, maxListed)
     .map(([top, bytes]) => `${top} (${size(bytes)})`);
   const where = largest.length > 0 ? `, most of it in ${largest.join(", ")}` : "";

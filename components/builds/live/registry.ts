@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Reader } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { buildConstants } from "./places";
 
 const READ_TAGS = shellScripts(__dirname, "builder.sh", buildConstants)("read_tags");

@@ -1,6 +1,6 @@
-import { isNode, withRole } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
-import { words } from "../../../provider/text";
+import { isNode, withRole } from "#inventory/site";
+import { command } from "#inventory/suggest";
+import { words } from "#provider/text";
 import {
   type ClusterObject,
   listClusterObjects,
@@ -54,7 +54,7 @@ export const cluster: Topic = {
     const silent = servers.filter(({ facts }) => facts["objects"] === undefined);
     const readiness = askedFor(survey, "api");
     const unready = readiness.filter(
-      ({ host, facts }) => !facts["ready"] && !silent.some((one) => one.host === host),
+      ({ host, facts }) => !facts["ready"] && !silent.some((member) => member.host === host),
     );
     const ofPlatform = (problem: string): Problem => ({
       subject: "cluster",
@@ -78,7 +78,7 @@ export const cluster: Topic = {
     if (objects === undefined) return { summary: `no API, ${etcd}`, problems };
 
     const nodes = objects.filter(({ kind }) => kind === "Node");
-    const pods = objects.filter((one) => one.kind === "Pod" && shouldRun(one));
+    const pods = objects.filter((object) => object.kind === "Pod" && shouldRun(object));
     const ready = (all: readonly ClusterObject[], noun: string) =>
       `${all.filter(isReady).length} of ${counted(all.length, noun)}`;
     return {
@@ -114,7 +114,7 @@ function virtualIpProblems(survey: Survey): string[] {
   if (address === undefined || survey.unreachable.length > 0) return [];
   const held = askedFor(survey, "services").some(
     ({ answer, facts }) =>
-      !answer || words(facts["addresses"]).some((one) => one.startsWith(`${address}/`)),
+      !answer || words(facts["addresses"]).some((assigned) => assigned.startsWith(`${address}/`)),
   );
   return held ? [] : [`no host has the virtual IP ${address}`];
 }
@@ -181,7 +181,7 @@ function explainPod(pod: ClusterObject, { site, examinations }: Survey) {
   const general = `\`npx croft kubectl -- -n ${namespace} describe pod ${metadata.name}\` and its logs say more.`;
   const found = examinations
     ?.get(release ?? "")
-    ?.diagnoses.find((one) => one.pod === metadata.name);
+    ?.diagnoses.find((diagnosis) => diagnosis.pod === metadata.name);
   if (found === undefined) return { release, problem: troubleOf(pod), advice: general + restart };
   const log = renderLog(found.container ?? "", found.log);
   return { release, problem: found.cause, advice: (found.advice ?? general) + restart, log };
@@ -199,7 +199,7 @@ function memoryKills(
       const release = releaseOfContainer(site, namespace, metadata.name, name);
       if (reason !== "OOMKilled" || age > OOM_SECONDS || (release && allows(release, "oom-kills")))
         return [];
-      const limit = release?.programs?.find((one) => one.name === name)?.memory;
+      const limit = release?.programs?.find((container) => container.name === name)?.memory;
       const remedy =
         limit === unlimited
           ? "It has no limit, so its node ran out of memory. Give the largest containers a `memory` limit."

@@ -1,5 +1,5 @@
 import { meshInterfaces } from "../../mesh/live/names";
-import { rows } from "../../../provider/text";
+import { rows } from "#provider/text";
 import { askedFor, namesOf, repairAdvice, healthScript, type Topic, unknown } from "../topic";
 import { counted } from "../../units";
 
@@ -8,7 +8,7 @@ const text = healthScript("report_mesh");
 /** Whether packets get from each host to each other, by whatever carrier or relay. */
 export const mesh: Topic = {
   questions(site, host) {
-    const others = site.hosts.filter((one) => one !== host && one.state === "present");
+    const others = site.hosts.filter((other) => other !== host && other.state === "present");
     const peers = others.map(({ meshAddress }) => meshAddress).join(" ");
     const interfaces = Object.values(meshInterfaces).join(" ");
     return { mesh: { text, vars: { peers, interfaces } } };
@@ -19,18 +19,20 @@ export const mesh: Topic = {
       .filter(({ answer }) => answer)
       .map(({ host, facts }) => ({ host, reached: new Set(rows(facts["reached"])) }));
     if (members.length === 0) return unknown;
-    const missedBy = (one: (typeof members)[number], among: typeof members) =>
+    const missedBy = (member: (typeof members)[number], among: typeof members) =>
       among.filter(
         (other) =>
-          other !== one &&
-          !(one.reached.has(other.host.meshAddress) && other.reached.has(one.host.meshAddress)),
+          other !== member &&
+          !(
+            member.reached.has(other.host.meshAddress) && other.reached.has(member.host.meshAddress)
+          ),
       );
     // A broken link is reported once, at the end that has more of them.
     const broken = members
-      .map((one) => ({ one, count: missedBy(one, members).length }))
+      .map((member) => ({ member, count: missedBy(member, members).length }))
       .sort((a, b) => b.count - a.count)
-      .map(({ one }) => one)
-      .map((one, at, all) => ({ host: one.host, missed: missedBy(one, all.slice(at)) }))
+      .map(({ member }) => member)
+      .map((member, at, all) => ({ host: member.host, missed: missedBy(member, all.slice(at)) }))
       .filter(({ missed }) => missed.length > 0);
     const { hosts, mesh } = survey.site;
     return {
@@ -40,7 +42,7 @@ export const mesh: Topic = {
         severity: "degraded",
         problem: `${host.name} is cut off from ${namesOf(missed)}`,
         // A lost packet and a late one look the same.
-        timeouts: [host, ...missed.map((one) => one.host)].map((end) => ({
+        timeouts: [host, ...missed.map((peer) => peer.host)].map((end) => ({
           host: end,
           question: "mesh",
         })),

@@ -1,5 +1,5 @@
-import { type Host, isNode, type Site } from "../../../inventory/site";
-import { rows } from "../../../provider/text";
+import { type Host, isNode, type Site } from "#inventory/site";
+import { rows } from "#provider/text";
 import { counted } from "../../units";
 import { platformUnitsOf } from "../duties";
 import { askedFor, healthScript, type Problem, repairAdvice, type Topic, unknown } from "../topic";

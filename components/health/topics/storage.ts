@@ -7,8 +7,8 @@ import { planStorage } from "../../storage/plan";
 import { isPresent } from "../duties";
 import { STATUS } from "../../storage/live/session";
 import { watchdogUnit } from "../../storage/live/watchdog";
-import { isNode, type Site } from "../../../inventory/site";
-import { rows } from "../../../provider/text";
+import { isNode, type Site } from "#inventory/site";
+import { rows } from "#provider/text";
 import { parseDisks, shortagesOf } from "../disks";
 import {
   askedFor,
@@ -42,7 +42,10 @@ export const storage: Topic = {
   },
 
   judge(survey) {
-    const parts = [ceph(survey), ...sharedFilesOf(survey.site).map((one) => mount(one, survey))];
+    const parts = [
+      ceph(survey),
+      ...sharedFilesOf(survey.site).map((files) => mount(files, survey)),
+    ];
     return {
       summary: parts.flatMap(({ summary }) => summary ?? []).join("; ") || undefined,
       problems: [...parts.flatMap(({ problems }) => problems), ...deadMounts(survey)],
@@ -69,13 +72,13 @@ function ceph(survey: Survey): Verdict {
     advice: repairAdvice(survey),
     severity: "blocking",
   });
-  const { host, answer } = asked.find((one) => one.answer?.code === 0) ?? asked[0]!;
+  const { host, answer } = asked.find((reply) => reply.answer?.code === 0) ?? asked[0]!;
   if (answer?.code !== 0) {
     const summary = "Ceph does not answer";
     const problem = blocking([summary, ...rows(answer?.stderr).slice(-1)].join(": "));
     // The client has a shorter timeout of its own.
     const timeouts = asked.filter(
-      (one) => hasTimedOut(one) || one.answer?.stderr.includes("the monitors do not answer"),
+      (reply) => hasTimedOut(reply) || reply.answer?.stderr.includes("the monitors do not answer"),
     );
     return { summary, problems: [{ ...problem, timeouts }] };
   }
@@ -135,8 +138,8 @@ function mount({ mountPoint, hosts, origin }: SharedFiles, survey: Survey): Verd
   const good = asked.filter(({ mounted }) => mounted);
   const disk = good[0]?.disk;
   const faults = Object.entries({
-    "does not answer": asked.filter((one) => !one.disk),
-    "is not mounted": asked.filter((one) => one.disk && !one.mounted),
+    "does not answer": asked.filter((reply) => !reply.disk),
+    "is not mounted": asked.filter((reply) => reply.disk && !reply.mounted),
   })
     .filter(([, some]) => some.length > 0)
     .map(([what, some]) => ({
@@ -149,6 +152,6 @@ function mount({ mountPoint, hosts, origin }: SharedFiles, survey: Survey): Verd
   const shortages = disk && !origin ? shortagesOf({ ...disk, inodesPercent: 0 }) : [];
   return {
     summary: `${mountPoint} on ${good.length} of ${counted(hosts.length, "host")}${disk ? `, ${size(disk.freeBytes)} free` : ""}`,
-    problems: [...faults, ...shortages].map((one) => ({ subject: "storage", ...one })),
+    problems: [...faults, ...shortages].map((problem) => ({ subject: "storage", ...problem })),
   };
 }

@@ -1,9 +1,9 @@
 import { inMesh } from "../../metrics-ports";
 import { exposedPorts, entryHostsOf } from "../../ports/exposed-ports";
 import { probePathOf, type Route, urlOf, runningRoutes } from "../../web/plan";
-import { type Host, type Site, webEntryHosts } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
-import { bracketed, rows, words } from "../../../provider/text";
+import { type Host, type Site, webEntryHosts } from "#inventory/site";
+import { command } from "#inventory/suggest";
+import { bracketed, rows, words } from "#provider/text";
 import { isReady } from "../../kubernetes/live/pods/pod";
 import { clusterObjects } from "../cluster-objects";
 import {

@@ -1,5 +1,5 @@
-import type { HostAccess } from "../../../provider/access";
-import type { OnChange } from "../../../provider/kind";
+import type { HostAccess } from "#provider/access";
+import type { OnChange } from "#provider/kind";
 import type { AcceptedLoss } from "./pods/unkept";
 
 /** The inputs of every node of a cluster, control plane or worker. */

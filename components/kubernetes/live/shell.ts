@@ -1,4 +1,4 @@
-import { apiPort } from "../../../inventory/api-port";
+import { apiPort } from "#inventory/api-port";
 import { kubeletCertificate } from "./node/certificates";
 import { cniFile, subnetFile } from "./network/cni";
 import { kubeconfigs } from "./node/kubeconfig-files";

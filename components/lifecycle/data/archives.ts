@@ -1,8 +1,8 @@
-import { UsageError } from "../../../inventory/usage-error";
-import { isWithin } from "../../../inventory/validate/mounts";
-import { accessOf } from "../../../provider/access";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows, words } from "../../../provider/text";
+import { UsageError } from "#inventory/usage-error";
+import { isWithin } from "#inventory/validate/mounts";
+import { accessOf } from "#provider/access";
+import { shellScripts } from "#provider/shell-file";
+import { rows, words } from "#provider/text";
 import { parseComment } from "../../backups/live/archive-comment";
 import {
   backupConstants,
@@ -132,7 +132,7 @@ export async function allArchivesOf(
     (vars) => read(reader, "list_archives", vars, context),
     isUnlikely ? (vars) => read(reader, "list_archives_if_traced", vars, context) : undefined,
   );
-  return parseArchives(json).map((one) => ({ ...one, by }));
+  return parseArchives(json).map((archive) => ({ ...archive, by }));
 }
 
 /** The name of the newest of a host's backups that has a snapshot of the cluster; empty if none has. @param all oldest first */

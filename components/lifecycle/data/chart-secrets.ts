@@ -40,10 +40,10 @@ export async function restoreSecrets(
   const { name, namespace } = release;
   const cluster = new Cluster(session, (await controlPlane(context))!);
   const keys = Object.fromEntries(
-    Object.entries(secrets).map(([one, data]) => [one, Object.keys(data)]),
+    Object.entries(secrets).map(([secret, data]) => [secret, Object.keys(data)]),
   );
   const live = await liveSecrets(cluster.get, namespace, keys);
-  const differing = unkept(secrets, live).filter((one) => one in live);
+  const differing = unkept(secrets, live).filter((secret) => secret in live);
   const place = secretsPlaceOf(site, release)!;
   // The present ones belong to the data that the restore sets aside.
   await keep(session, place, live);
@@ -65,5 +65,5 @@ export async function restoreSecrets(
       ),
     ]);
   }
-  await cluster.apply(differing.map((one) => secretOf(one, secrets[one])));
+  await cluster.apply(differing.map((secret) => secretOf(secret, secrets[secret])));
 }

@@ -1,6 +1,6 @@
-import { shown } from "../../../inventory/one-line";
-import { UsageError } from "../../../inventory/usage-error";
-import { isWithin } from "../../../inventory/validate/mounts";
+import { shown } from "#inventory/one-line";
+import { UsageError } from "#inventory/usage-error";
+import { isWithin } from "#inventory/validate/mounts";
 import {
   type ArchivedVolume,
   mainRepository,
@@ -40,9 +40,9 @@ export async function openBackup(backup: StoredBackup, context: DataContext) {
     mark ? await read(by, "print_comment", { archive: mark }, context) : "",
   );
   const volumes = [...own, ...parts]
-    .map((one): ArchivedVolume => {
-      const unreadable = warnings.get(one.name);
-      return { ...one, ...(unreadable !== undefined && { unreadable }) };
+    .map((volume): ArchivedVolume => {
+      const unreadable = warnings.get(volume.name);
+      return { ...volume, ...(unreadable !== undefined && { unreadable }) };
     })
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const description = [

@@ -1,5 +1,5 @@
 /** What to say about volumes that no backup covers. */
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import { allowAdvice, allows } from "../../releases/schema/allowances";
 import { exclusionOf, isSystemPath } from "../../volumes/backup-modes";
 import {
@@ -17,7 +17,9 @@ export function pathVolumes(site: Site): PathVolume[] {
     .filter(isPath)
     .filter(isWritten)
     .filter(({ name }) => !isSystemPath(name));
-  return [...new Map(all.map((one) => [`${one.host.name}:${one.folder}`, one])).values()];
+  return [
+    ...new Map(all.map((volume) => [`${volume.host.name}:${volume.folder}`, volume])).values(),
+  ];
 }
 
 /** How a folder gets into the hosts' backups, without a full stop. */

@@ -1,6 +1,6 @@
-import type { Host, Site } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
-import { UsageError } from "../../../inventory/usage-error";
+import type { Host, Site } from "#inventory/site";
+import { command } from "#inventory/suggest";
+import { UsageError } from "#inventory/usage-error";
 import type { Release } from "../../releases/schema";
 import { hasData, type Location, sharedStorage } from "../../volumes/live/folders";
 import { parseLocation } from "../../volumes/live/local-disk";
@@ -48,7 +48,7 @@ export async function destinationsOf(
   const all = [...new Map([...ofCluster, ...declared])].sort();
   const changed = all
     .filter(([claim, to]) => (current.get(claim) ?? to) !== to)
-    .map(([one]) => one);
+    .map(([destination]) => destination);
   const folders = changed.length === 0 ? new Map() : await surveyFolders(changed, context);
   for (const claim of changed) {
     const from = current.get(claim)!;

@@ -1,4 +1,4 @@
-import { type Site, withRole } from "../../../inventory/site";
+import { type Site, withRole } from "#inventory/site";
 import { buildsFolder, registryFolder } from "../../builds/live/places";
 import { buildersOf, planImages } from "../../builds/plan";
 import { logServerOf } from "../../logs/plan";

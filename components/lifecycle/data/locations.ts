@@ -1,6 +1,6 @@
-import { type Site, withRole } from "../../../inventory/site";
-import { UsageError } from "../../../inventory/usage-error";
-import { accessOf } from "../../../provider/access";
+import { type Site, withRole } from "#inventory/site";
+import { UsageError } from "#inventory/usage-error";
+import { accessOf } from "#provider/access";
 import type { Release } from "../../releases/schema";
 import {
   findFolders,
@@ -112,5 +112,5 @@ export async function refreshFolder(folder: string, { site, session }: DataConte
   const script = { text: foldersScript("refresh_folder"), vars: { folder } };
   const workers = withRole(site, "worker").filter(({ state }) => state === "present");
   // An unreachable worker gets no pod, so its failure is ignored.
-  await Promise.allSettled(workers.map((one) => session.probe(accessOf(one), script)));
+  await Promise.allSettled(workers.map((host) => session.probe(accessOf(host), script)));
 }

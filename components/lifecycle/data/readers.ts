@@ -1,5 +1,5 @@
 /** How a restore gets at a repository, also one whose lock cannot be taken. */
-import { accessOf } from "../../../provider/access";
+import { accessOf } from "#provider/access";
 import { folderAt } from "../../backups/live/places";
 import { breakLockAdvice, serverScript, staleHolder } from "../../backups/live/server";
 import { type HostBackupPlan, presentServers } from "../../backups/plan";
@@ -64,7 +64,7 @@ async function describeStaleLock({ repository }: Reader, { site, session }: Data
     servers.map((host) => session.probe(accessOf(host), script)),
   );
   const holder = staleHolder(
-    answers.map((one) => (one.status === "fulfilled" ? one.value.stdout : undefined)),
+    answers.map((result) => (result.status === "fulfilled" ? result.value.stdout : undefined)),
   );
   return (
     holder &&

@@ -1,8 +1,8 @@
-import { didYouMean } from "../../../inventory/suggest";
-import { UsageError } from "../../../inventory/usage-error";
-import { accessOf } from "../../../provider/access";
-import { OfflineError, UnreachableError } from "../../../provider/ssh/errors";
-import { rows } from "../../../provider/text";
+import { didYouMean } from "#inventory/suggest";
+import { UsageError } from "#inventory/usage-error";
+import { accessOf } from "#provider/access";
+import { OfflineError, UnreachableError } from "#provider/ssh/errors";
+import { rows } from "#provider/text";
 import { type ArchivedVolume, findMark } from "../../backups/live/archive-comment";
 import { releaseSeries, timeInName } from "../../backups/live/places";
 import { backupServers, hasPassphrase, type HostBackupPlan, planBackups } from "../../backups/plan";
@@ -52,7 +52,7 @@ async function findRepositories(context: DataContext, needed?: string): Promise<
     return {
       name,
       readers: [...own, ...detours],
-      unlikely: own.find((one) => !isControlPlane(one)),
+      unlikely: own.find((plan) => !isControlPlane(plan)),
     };
   };
   if (!("folder" in to)) {
@@ -137,10 +137,10 @@ export async function releaseArchives(
       byRepository.map((archives) =>
         archives.filter(({ name }) => name.startsWith(`${releaseSeries}${release}@`)),
       ),
-    ).map((one): StoredBackup => ({
-      ...one,
-      incompleteMark: findMark("incomplete", one.name, all),
-      hasShrunk: findMark("shrunk", one.name, all) !== undefined,
+    ).map((archive): StoredBackup => ({
+      ...archive,
+      incompleteMark: findMark("incomplete", archive.name, all),
+      hasShrunk: findMark("shrunk", archive.name, all) !== undefined,
     }));
   // Marks and parts have an underscore in the place of the name.
   const releases = all.flatMap(({ name }) => /^release@([a-z0-9-]+)@/.exec(name)?.[1] ?? []);
@@ -199,7 +199,7 @@ export async function backupsOfRelease(
   if (of(name).length > 0) return of(name);
   if (volumesOf(site, releaseNamed(site, name)).length === 0 && !hasVolumes(site))
     throw new UsageError(`${name} has no volumes`);
-  if (!site.backups?.releases?.some((one) => one.name === name))
+  if (!site.backups?.releases?.some((backup) => backup.name === name))
     throw new UsageError(
       `${name} has no backups of its own, since ${site.backups ? "it has `allow: [no-backup]` or no data" : "the inventory has no `backups` section"}`,
     );
@@ -211,7 +211,9 @@ export async function archivesOfOwner(
   owner: string,
   context: DataContext,
 ): Promise<ReadableArchive[] | undefined> {
-  const repository = (await findRepositories(context, owner)).find((one) => one.name === owner);
+  const repository = (await findRepositories(context, owner)).find(
+    (repository) => repository.name === owner,
+  );
   return repository && firstReachable(repository.readers, (by) => allArchivesOf(by, context));
 }
 
@@ -231,7 +233,7 @@ export async function readerOfPart(
     throw new UsageError(
       `${place}, which is not found. Put it back, with ${owner} in the inventory as \`offline\`, ${others}`,
     );
-  const found = archives.find((one) => one.name === archive);
+  const found = archives.find((candidate) => candidate.name === archive);
   if (found !== undefined) return found.by;
   throw new UsageError(
     `${place}, which lacks ${archive}. Take another backup with --at, ${others}`,

@@ -1,9 +1,9 @@
 /** Runs the steps of croft_lifecycle/restore.py. */
 import { posix } from "node:path";
-import type { Host } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import type { Host } from "#inventory/site";
+import { accessOf } from "#provider/access";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { backupConstants, home } from "../../backups/live/places";
 import { folderConstants, foldersScript } from "../../volumes/live/folders";
 import { writableFoldersOn } from "../../volumes/writable";
@@ -88,16 +88,16 @@ export async function runRestoreStep(
 
 /** Creates `path` on the host that reads the backup. */
 export function unpackElsewhere(
-  one: Selection,
+  selection: Selection,
   path: string,
   context: DataContext,
 ): Promise<Findings> {
   const folders = {
     parent: posix.dirname(path),
     data: path,
-    writable: writableFoldersOn(context.site, one.by.host),
+    writable: writableFoldersOn(context.site, selection.by.host),
   };
-  return runRestoreStep("unpack_elsewhere", one.by.host, one, context, folders);
+  return runRestoreStep("unpack_elsewhere", selection.by.host, selection, context, folders);
 }
 
 /** Restores a path of a host's own backup. @param into a folder; by default, the files go to where they were */
@@ -107,8 +107,8 @@ export function restoreHostFiles(
   into: string | undefined,
   context: DataContext,
 ): Promise<Findings> {
-  const one = { by, archive, root: path.slice(1), name: path, selected: "", isFile: false };
-  return runRestoreStep("unpack_host_files", by.host, one, context, {
+  const item = { by, archive, root: path.slice(1), name: path, selected: "", isFile: false };
+  return runRestoreStep("unpack_host_files", by.host, item, context, {
     parent: into ?? "",
     writable: writableFoldersOn(context.site, by.host),
   });

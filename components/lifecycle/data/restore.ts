@@ -1,8 +1,8 @@
 import { posix } from "node:path";
-import { accessOf } from "../../../provider/access";
-import { quote } from "../../../provider/shell-file";
-import { Pool } from "../../../provider/ssh/pool";
-import { rows, words } from "../../../provider/text";
+import { accessOf } from "#provider/access";
+import { quote } from "#provider/shell-file";
+import { Pool } from "#provider/ssh/pool";
+import { rows, words } from "#provider/text";
 import { sharedStorage } from "../../volumes/live/folders";
 import { localDirectory } from "../../volumes/live/local-disk";
 import { placeAt } from "../../volumes/places";
@@ -39,13 +39,13 @@ const steps = {
 };
 
 /** Whether the backup is unpacked inside the volume, since the folder above may be on another filesystem. */
-const unpacksInside = (one: Restored) => isHostPath(one) || one.isAttached === true;
+const unpacksInside = (volume: Restored) => isHostPath(volume) || volume.isAttached === true;
 
 /** `parent` gets the unpacked backup and what it replaces. */
-function foldersOf(one: Restored) {
-  const claim = `${one.directory}/${one.namespace}/${one.name}`;
-  const data = isHostPath(one) ? one.directory : `${claim}/data`;
-  return { parent: unpacksInside(one) ? `${data}/.croft-restore` : claim, data };
+function foldersOf(volume: Restored) {
+  const claim = `${volume.directory}/${volume.namespace}/${volume.name}`;
+  const data = isHostPath(volume) ? volume.directory : `${claim}/data`;
+  return { parent: unpacksInside(volume) ? `${data}/.croft-restore` : claim, data };
 }
 
 /** Whether only the files that differ are written. A file that is named always is, since damage need not change its times. */
@@ -56,29 +56,32 @@ const hasGaps = ({ unreadable, damaged = [] }: Restored) =>
   unreadable !== undefined || damaged.length > 0;
 
 /** Whether the files stay that the backup lacks. Beside the files of a database, they would corrupt it. */
-export const keepsAdded = (one: Restored) =>
-  one.isLive && (isHostPath(one) || one.selected !== "" || hasGaps(one));
+export const keepsAdded = (volume: Restored) =>
+  volume.isLive && (isHostPath(volume) || volume.selected !== "" || hasGaps(volume));
 
 async function run(
   step: keyof typeof steps,
-  one: Restored,
+  volume: Restored,
   context: DataContext,
   more = {},
 ): Promise<string> {
-  const vars = { ...foldersOf(one), archive: one.archive, ...more };
+  const vars = { ...foldersOf(volume), archive: volume.archive, ...more };
   return (
-    await runWatched(context, accessOf(one.host), steps[step], { text: restoreScript(step), vars })
+    await runWatched(context, accessOf(volume.host), steps[step], {
+      text: restoreScript(step),
+      vars,
+    })
   ).stdout;
 }
 
-const runInPlace = (step: RestoreStep, one: Restored, context: DataContext, more = {}) =>
-  runRestoreStep(step, one.host, one, context, {
-    ...foldersOf(one),
+const runInPlace = (step: RestoreStep, volume: Restored, context: DataContext, more = {}) =>
+  runRestoreStep(step, volume.host, volume, context, {
+    ...foldersOf(volume),
     ...more,
-    writable: isHostPath(one) ? writablePathsOn(context.site, one.host) : [],
-    is_nfs: one.location === sharedStorage && context.site.nfs !== undefined,
-    keeps_added: keepsAdded(one),
-    by_content: one.byContent === true,
+    writable: isHostPath(volume) ? writablePathsOn(context.site, volume.host) : [],
+    is_nfs: volume.location === sharedStorage && context.site.nfs !== undefined,
+    keeps_added: keepsAdded(volume),
+    by_content: volume.byContent === true,
   });
 
 /** How many files of these volumes have changed since a time, in seconds since 1970, and their whole size. */
@@ -88,9 +91,9 @@ export async function newerFiles(
   context: DataContext,
 ): Promise<{ files: number; bytes: number }> {
   const sum = { files: 0, bytes: 0 };
-  for (const one of all) {
+  for (const volume of all) {
     const [files = 0, bytes = 0] = words(
-      await run("measure_newer", one, context, { since: String(since) }),
+      await run("measure_newer", volume, context, { since: String(since) }),
     ).map(Number);
     sum.files += files;
     sum.bytes += bytes;
@@ -124,9 +127,9 @@ async function prepare(given: Restored, context: DataContext): Promise<Restored>
     else await run("make_claim", given, context, { mount_point: mountPoint });
   }
   const isAttached = !isHostPath(given) && (await run("print_attached", given, context)) !== "";
-  const one = { ...given, isAttached };
-  if (unpacksInside(one)) await run("require_path", one, context);
-  return one;
+  const item = { ...given, isAttached };
+  if (unpacksInside(item)) await run("require_path", item, context);
+  return item;
 }
 
 /** Puts what is needed of the backup beside the present data. @returns the volumes with what it has found */
@@ -134,47 +137,47 @@ export async function unpack(all: readonly Restored[], context: DataContext): Pr
   const readers = new Set(all.map(({ by }) => by.host.name));
   if (readers.size > 0) context.say(`Unpacking the backup on ${[...readers].join(" and ")}.`);
   const prepared = [];
-  for (const one of all) prepared.push(await prepare(withFolder(one), context));
+  for (const volume of all) prepared.push(await prepare(withFolder(volume), context));
   const unpacked = [];
-  for (const one of prepared) unpacked.push(await unpackOne(one, context));
+  for (const volume of prepared) unpacked.push(await unpackOne(volume, context));
   return unpacked;
 }
 
-async function unpackOne(one: Restored, context: DataContext): Promise<Restored> {
-  const found = await (one.host === one.by.host
-    ? runInPlace(isIncremental(one) ? "unpack_differences" : "unpack_all", one, context)
-    : deliver(one, context));
+async function unpackOne(volume: Restored, context: DataContext): Promise<Restored> {
+  const found = await (volume.host === volume.by.host
+    ? runInPlace(isIncremental(volume) ? "unpack_differences" : "unpack_all", volume, context)
+    : deliver(volume, context));
   if (found.byContent)
     context.say(
-      `  The disk has no room for all of ${one.name + one.selected} twice, so only the files whose content differs are replaced.`,
+      `  The disk has no room for all of ${volume.name + volume.selected} twice, so only the files whose content differs are replaced.`,
     );
-  return { ...one, ...found };
+  return { ...volume, ...found };
 }
 
 /** Removes what `unpack` has put beside the data. */
 export async function discard(all: readonly Restored[], context: DataContext): Promise<void> {
-  for (const one of all) await runInPlace("discard", one, context);
+  for (const volume of all) await runInPlace("discard", volume, context);
 }
 
 /** Unpacks a volume for a host that cannot read its repository, and copies it there. Both continue after an interruption. */
-async function deliver(one: Restored, context: DataContext): Promise<Findings> {
-  const { name, namespace, host, by } = one;
+async function deliver(volume: Restored, context: DataContext): Promise<Findings> {
+  const { name, namespace, host, by } = volume;
   const parent = `${localDirectory}/.restore-${namespace}-${posix.basename(name)}`;
-  const atReader = { ...one, host: by.host };
+  const atReader = { ...volume, host: by.host };
   const pool = new Pool();
   await run("begin_sending", atReader, context, { parent });
   try {
-    const { mebibytes, ...found } = await runRestoreStep("unpack_all", by.host, one, context, {
+    const { mebibytes, ...found } = await runRestoreStep("unpack_all", by.host, volume, context, {
       parent,
     });
     context.say(`Copying ${name} to ${host.name}.`);
-    const { target } = await runInPlace("begin_receiving", one, context, {
+    const { target } = await runInPlace("begin_receiving", volume, context, {
       needed_mebibytes: mebibytes,
     });
     const from = { host: by.host, folder: `${parent}/restoring/data`, writable: [] };
     if (!(await mirror(routeBetween(from, { host, ...target! }, pool), context, name)).complete)
       throw new Error(`the unpacked backup of ${name} has changed meanwhile; run this again`);
-    await runInPlace("end_receiving", one, context);
+    await runInPlace("end_receiving", volume, context);
     await run("remove_unpacked", atReader, context, { parent });
     return found;
   } catch (error) {
@@ -186,19 +189,25 @@ async function deliver(one: Restored, context: DataContext): Promise<Findings> {
 }
 
 /** An entry point's `chown -R`, for example, reaches a backup that is unpacked inside the volume. */
-async function unpackAgainIfChanged(one: Restored, context: DataContext): Promise<Restored> {
-  if (!unpacksInside(one) || (await runInPlace("check_seal", one, context)).isSealed) return one;
-  context.say(`Something has changed the unpacked backup of ${one.name}, so it is unpacked again.`);
-  await discard([one], context);
-  return unpackOne(one, context);
+async function unpackAgainIfChanged(volume: Restored, context: DataContext): Promise<Restored> {
+  if (!unpacksInside(volume) || (await runInPlace("check_seal", volume, context)).isSealed)
+    return volume;
+  context.say(
+    `Something has changed the unpacked backup of ${volume.name}, so it is unpacked again.`,
+  );
+  await discard([volume], context);
+  return unpackOne(volume, context);
 }
 
 /** Unpacks what the release has changed between `unpack` and its stop. Its data stay as they are. */
 export async function catchUp(all: readonly Restored[], context: DataContext): Promise<Restored[]> {
   const caughtUp = [];
   for (const given of all) {
-    const one = await unpackAgainIfChanged(given, context);
-    const now = { ...one, ...(isIncremental(one) && (await runInPlace("catch_up", one, context))) };
+    const volume = await unpackAgainIfChanged(given, context);
+    const now = {
+      ...volume,
+      ...(isIncremental(volume) && (await runInPlace("catch_up", volume, context))),
+    };
     if (!now.isLive && hasGaps(now))
       throw new Error(`the repository has damaged data in ${now.name}; run this again for a list`);
     caughtUp.push(now);
@@ -206,19 +215,24 @@ export async function catchUp(all: readonly Restored[], context: DataContext): P
   return caughtUp;
 }
 
-async function replace(one: Restored, context: DataContext): Promise<Outcome> {
-  if (unpacksInside(one) || one.selected !== "" || isIncremental(one) || keepsAdded(one))
-    return runInPlace("merge", one, context);
-  return { former: rows(await run("exchange_claim", one, context))[0] };
+async function replace(volume: Restored, context: DataContext): Promise<Outcome> {
+  if (
+    unpacksInside(volume) ||
+    volume.selected !== "" ||
+    isIncremental(volume) ||
+    keepsAdded(volume)
+  )
+    return runInPlace("merge", volume, context);
+  return { former: rows(await run("exchange_claim", volume, context))[0] };
 }
 
 /** Swaps the unpacked data with the present ones. The release must be stopped. */
 export async function exchange(all: readonly Restored[], context: DataContext): Promise<void> {
-  for (const one of all) {
-    const { name, namespace, selected, host, location, isNew } = one;
-    const { former, undo } = await replace(one, context);
-    if (isNew) await run("mark_restored", one, context);
-    const where = location === sharedStorage && host === one.by.host ? "" : `${host.name}:`;
+  for (const volume of all) {
+    const { name, namespace, selected, host, location, isNew } = volume;
+    const { former, undo } = await replace(volume, context);
+    if (isNew) await run("mark_restored", volume, context);
+    const where = location === sharedStorage && host === volume.by.host ? "" : `${host.name}:`;
     if (former !== undefined)
       context.say(`  The former data stay in ${where}${former} until you remove them.`);
     if (undo !== undefined)
@@ -227,7 +241,7 @@ export async function exchange(all: readonly Restored[], context: DataContext): 
       );
     if (location === sharedStorage)
       await refreshFolder(
-        (isHostPath(one) ? name : claimFolder(context.site, `${namespace}/${name}`)) + selected,
+        (isHostPath(volume) ? name : claimFolder(context.site, `${namespace}/${name}`)) + selected,
         context,
       );
   }

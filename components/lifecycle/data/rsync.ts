@@ -1,11 +1,11 @@
 import { createInterface } from "node:readline";
 import type { Readable, Writable } from "node:stream";
 import type { ClientChannel } from "ssh2";
-import type { Host } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
-import { quote, shellScripts } from "../../../provider/shell-file";
-import type { Pool } from "../../../provider/ssh/pool";
-import { rows } from "../../../provider/text";
+import type { Host } from "#inventory/site";
+import { accessOf } from "#provider/access";
+import { quote, shellScripts } from "#provider/shell-file";
+import type { Pool } from "#provider/ssh/pool";
+import { rows } from "#provider/text";
 import { counted, size } from "../../units";
 import { folderConstants } from "../../volumes/live/folders";
 import { confining } from "../confine";

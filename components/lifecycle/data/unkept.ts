@@ -1,8 +1,8 @@
 /** The commands that replace pods refuse first if those have data outside their volumes. */
-import { type Host, isNode } from "../../../inventory/site";
-import { UsageError } from "../../../inventory/usage-error";
-import { accessOf } from "../../../provider/access";
-import { UnreachableError } from "../../../provider/ssh/errors";
+import { type Host, isNode } from "#inventory/site";
+import { UsageError } from "#inventory/usage-error";
+import { accessOf } from "#provider/access";
+import { UnreachableError } from "#provider/ssh/errors";
 import {
   acceptedLosses,
   describeRefusal,

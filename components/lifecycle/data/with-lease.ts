@@ -1,6 +1,6 @@
-import { withRole } from "../../../inventory/site";
-import { UsageError } from "../../../inventory/usage-error";
-import { accessOf, type HostAccess } from "../../../provider/access";
+import { withRole } from "#inventory/site";
+import { UsageError } from "#inventory/usage-error";
+import { accessOf, type HostAccess } from "#provider/access";
 import { controlPlaneStatuses, readyControlPlane } from "../../kubernetes/live/membership/members";
 import { Cluster } from "../../releases/upgrade/cluster";
 import { readRecord, unfinishedRollback } from "../../releases/upgrade/record";

@@ -1,6 +1,6 @@
-import type { Answer } from "../../../provider/kind";
-import { type NotedFiles, parseStamps } from "../../../provider/noted-files";
-import { shellScripts } from "../../../provider/shell-file";
+import type { Answer } from "#provider/kind";
+import { type NotedFiles, parseStamps } from "#provider/noted-files";
+import { shellScripts } from "#provider/shell-file";
 
 /**
  * How a balancer's configuration is stored on its host. The parts under /etc/haproxy/croft are Croft's, one file per

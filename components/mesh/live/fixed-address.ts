@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Reader } from "../../../provider/kind";
-import { rows } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { rows } from "#provider/text";
 
 /** Local addresses at which this host's etcd (2380) and Ceph monitor (3300) listen for the other members. */
 const READ = `ss -Hltn '( sport = :2380 or sport = :3300 )' | awk '{ print $4 }' | factf listening`;

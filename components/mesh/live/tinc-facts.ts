@@ -1,8 +1,8 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Answer, Reader } from "../../../provider/kind";
-import { type NotedFiles, parseStamps } from "../../../provider/noted-files";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows, wordAndRest, words } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Reader } from "#provider/kind";
+import { type NotedFiles, parseStamps } from "#provider/noted-files";
+import { shellScripts } from "#provider/shell-file";
+import { rows, wordAndRest, words } from "#provider/text";
 import { tincNode } from "./names";
 
 /** Files by path relative to /etc/tinc/<network>/; those that tinc runs are executable on the host. */

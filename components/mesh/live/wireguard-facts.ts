@@ -1,8 +1,8 @@
 import { basename } from "node:path";
-import type { HostAccess } from "../../../provider/access";
-import type { Answer, Reader } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { type PeerSettings, splitAllowedIps } from "./wireguard-peer-file";
 
 /** WireGuard drops a session 180 seconds after its last handshake (REJECT_AFTER_TIME in its paper, section 6.1). */

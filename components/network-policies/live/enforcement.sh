@@ -44,7 +44,7 @@ await_enforcement() {
   progress "waiting for $ENFORCER"
   await $ENFORCER_SECONDS "$ENFORCER" enforces && return
   problems >&2
-  words_of $ENFORCER >&2
+  last_log_line $ENFORCER >&2
   echo "see why with \`npx croft kubectl -- -n kube-system describe pods -l app.kubernetes.io/name=$ENFORCER\`, and run \`npx croft up\` again" >&2
   exit 1
 }

@@ -1,4 +1,4 @@
-import { shellScripts } from "../../../provider/shell-file";
+import { shellScripts } from "#provider/shell-file";
 import { enforcer } from "../../kubernetes/policy-enforcer";
 import { linkLocalRule, ownNodeRule, queue, table, unit } from "../node-rules";
 

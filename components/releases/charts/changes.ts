@@ -1,6 +1,6 @@
 /** How two revisions of a chart differ. Only names and paths are quoted, since any value may be a secret. */
 import { isDeepStrictEqual } from "node:util";
-import { isMapping } from "../../../inventory/is-mapping";
+import { isMapping } from "#inventory/is-mapping";
 import { differingFields } from "../../kubernetes/live/addons/object-differences";
 import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
 import type { Released } from "../live/manifest";
@@ -51,7 +51,7 @@ export function describeObjectChanges(changes: readonly ObjectChange[]): string[
     );
     const more = paths.length > maxPaths ? ` and ${paths.length - maxPaths} more` : "";
     const byWeight = paths.sort(
-      (one, other) => Number(one.includes("metadata.")) - Number(other.includes("metadata.")),
+      (left, right) => Number(left.includes("metadata.")) - Number(right.includes("metadata.")),
     );
     return paths.length === 0
       ? []
@@ -89,8 +89,8 @@ export function dataWarnings(
     ...deleted
       .filter(isCrd)
       .map(
-        (one) =>
-          `${nameOf(one)} is one of the chart's templates, so Helm will delete it with all objects of its kind.`,
+        (object) =>
+          `${nameOf(object)} is one of the chart's templates, so Helm will delete it with all objects of its kind.`,
       ),
     ...replaced.map(
       (what) =>

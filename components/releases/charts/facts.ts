@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { printable } from "../../../inventory/one-line";
-import { sha256 } from "../../../provider/text";
+import { printable } from "#inventory/one-line";
+import { sha256 } from "#provider/text";
 import { annotationsOf, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { ClaimRequest } from "../../volumes/schema";
 import type { Released } from "../live/manifest";
@@ -33,14 +33,14 @@ export function factsOf(
   crds: readonly Released[],
 ): ChartFacts {
   const services = ofKind(objects, "Service").map((service) => serviceOf(service, objects));
-  const asksForStorage = (one: Released) =>
-    Object.keys(leavesOf(one["spec"], "")).some((path) =>
+  const asksForStorage = (object: Released) =>
+    Object.keys(leavesOf(object["spec"], "")).some((path) =>
       /(storage|volume|persistence).*\.(size|storage)$/i.test(path),
     );
   return {
     images: objects.flatMap(imagesOf),
     containers: objects.flatMap(chartContainersOf),
-    rules: ofKind(objects, "Ingress").flatMap((one) => rulesOf(one, services)),
+    rules: ofKind(objects, "Ingress").flatMap((object) => rulesOf(object, services)),
     ingressClasses: ofKind(objects, "IngressClass").map(({ metadata }) => metadata.name),
     services,
     claims: claimsOf(objects),
@@ -48,7 +48,8 @@ export function factsOf(
     storageClasses: [...new Set(objects.flatMap(storageClassesOf))],
     loadBalancers: ofKind(objects, "Service")
       .filter(
-        (one) => at(one, "spec.type") === "LoadBalancer" && !at(one, "spec.loadBalancerClass"),
+        (object) =>
+          at(object, "spec.type") === "LoadBalancer" && !at(object, "spec.loadBalancerClass"),
       )
       .map(({ metadata }) => metadata.name),
     operated: objects.filter(isCustomResource).filter(asksForStorage).map(nameOf),
@@ -58,10 +59,10 @@ export function factsOf(
     helmWaits: objects.some(needsHelmsWait),
     cronJobs: cronJobsOf(objects),
     stopSeconds: Math.max(0, ...objects.filter(isLasting).map(gracePeriodOf)),
-    usesHostNetwork: objects.some((one) => podSpecOf(one)["hostNetwork"] === true),
+    usesHostNetwork: objects.some((object) => podSpecOf(object)["hostNetwork"] === true),
     openPolicies: ofKind(objects, "NetworkPolicy")
-      .filter((one) =>
-        listAt(one, "spec.ingress").some((rule) => listAt(rule, "from").length === 0),
+      .filter((object) =>
+        listAt(object, "spec.ingress").some((rule) => listAt(rule, "from").length === 0),
       )
       .map(({ metadata }) => metadata.name),
     privileges: objects.flatMap(privilegesOf),
@@ -97,7 +98,9 @@ function cronJobsOf(objects: readonly Released[]): ChartFacts["cronJobs"] {
 const claimName = /^[a-z0-9][a-z0-9.-]*$/;
 
 function requestsOf(objects: readonly Released[]): ClaimRequest[] {
-  const reserved = ofKind(objects, "PersistentVolume").map((one) => at(one, "spec.claimRef.name"));
+  const reserved = ofKind(objects, "PersistentVolume").map((object) =>
+    at(object, "spec.claimRef.name"),
+  );
   return createdClaims(objects)
     .filter(
       ({ name, spec }) =>
@@ -127,10 +130,10 @@ function privilegesOf(object: Released): string[] {
     object.kind === "PersistentVolume" ? [object["spec"]] : listAt(podSpecOf(object), "volumes");
   return [
     ...containersOf(object)
-      .filter((one) => at(one, "securityContext.privileged") === true)
+      .filter((container) => at(container, "securityContext.privileged") === true)
       .map(({ name }) => `has the privileged container ${String(name)}`),
     ...volumes
-      .flatMap((one) => at(one, "hostPath.path") ?? [])
+      .flatMap((volume) => at(volume, "hostPath.path") ?? [])
       .map((path) => `mounts the host path ${String(path)}`),
   ].map((text) => printable(`${nameOf(object)} ${text}`));
 }

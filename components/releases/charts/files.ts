@@ -1,12 +1,12 @@
 /** Reads the charts of a site for the Pulumi program, before it creates any component. */
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { chartRow, sha256Of } from "../../../artifacts/charts";
-import { rowKey } from "../../../artifacts/lock";
-import type { ArtifactSources } from "../../../artifacts/resolve";
-import { packageRoot } from "../../../inventory/project";
-import type { Site } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
+import { chartRow, sha256Of } from "#artifacts/charts";
+import { rowKey } from "#artifacts/lock";
+import type { ArtifactSources } from "#artifacts/resolve";
+import { packageRoot } from "#inventory/project";
+import type { Site } from "#inventory/site";
+import { command } from "#inventory/suggest";
 import type { ComponentFault } from "../../refuse";
 import type { Release } from "../schema";
 import type { ChartMetadata } from "../upgrade/versions";

@@ -1,5 +1,5 @@
-import { findHelm } from "../../../artifacts/helm";
-import { command } from "../../../inventory/suggest";
+import { findHelm } from "#artifacts/helm";
+import { command } from "#inventory/suggest";
 import type { ChartSource } from "./rendering";
 
 /** Without a cluster, Helm knows the API's groups and versions, but not these kinds, which charts ask for. */

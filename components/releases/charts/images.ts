@@ -1,7 +1,7 @@
-import { lockedImage } from "../../../artifacts/images";
-import type { ArtifactSources } from "../../../artifacts/resolve";
-import { type ImageReference, parseImage, taggedImage } from "../../../inventory/image-reference";
-import { type Host, type Site, withRole } from "../../../inventory/site";
+import { lockedImage } from "#artifacts/images";
+import type { ArtifactSources } from "#artifacts/resolve";
+import { type ImageReference, parseImage, taggedImage } from "#inventory/image-reference";
+import { type Host, type Site, withRole } from "#inventory/site";
 import { candidatesFor, canRun } from "../containers/images";
 import type { Release } from "../schema";
 import type { ChartImage } from "./rendering";
@@ -16,9 +16,9 @@ export function parseChartImage(written: string): ImageReference | undefined {
 type Parsed = ChartImage & { readonly reference: ImageReference };
 
 export function chartImages({ rendering }: Release): Parsed[] {
-  return (rendering?.facts?.images ?? []).flatMap((one) => {
-    const reference = !one.image.includes(secretPlaceholder) && parseChartImage(one.image);
-    return reference ? { ...one, reference } : [];
+  return (rendering?.facts?.images ?? []).flatMap((image) => {
+    const reference = !image.image.includes(secretPlaceholder) && parseChartImage(image.image);
+    return reference ? { ...image, reference } : [];
   });
 }
 
@@ -37,8 +37,8 @@ function nodesOf(site: Site, { nodeSelector }: ChartImage): readonly Host[] {
   return untainted.length > 0 ? untainted : withRole(site, "worker").filter(matches);
 }
 
-const runnersOf = (site: Site, sources: ArtifactSources, one: Parsed) =>
-  nodesOf(site, one).filter((host) => canRun(sources, host, { image: one.reference }));
+const runnersOf = (site: Site, sources: ArtifactSources, image: Parsed) =>
+  nodesOf(site, image).filter((host) => canRun(sources, host, { image: image.reference }));
 
 /** Croft's own unpublished image has no digest that holds for all sites. */
 const isUnpublished = ({ catalogue }: ArtifactSources, { reference }: Parsed) =>
@@ -51,16 +51,16 @@ export function pinsOf(
   release: Release,
 ): Record<string, string> {
   const architectures: string[] = withRole(site, "worker").map(({ architecture }) => architecture);
-  const entries = chartImages(release).flatMap((one) => {
-    if (!one.isPinnable || one.reference.sha256 !== undefined || isUnpublished(sources, one))
+  const entries = chartImages(release).flatMap((image) => {
+    if (!image.isPinnable || image.reference.sha256 !== undefined || isUnpublished(sources, image))
       return [];
-    const rows = lockedImage(sources, one.reference).filter(({ architecture }) =>
+    const rows = lockedImage(sources, image.reference).filter(({ architecture }) =>
       architectures.includes(architecture),
     );
     const [digest, other] = new Set(rows.map(({ sha256 }) => sha256));
     return digest === undefined || other !== undefined
       ? []
-      : [[one.image, `${taggedImage(one.reference)}@sha256:${digest}`] as const];
+      : [[image.image, `${taggedImage(image.reference)}@sha256:${digest}`] as const];
   });
   return Object.fromEntries(entries.sort());
 }
@@ -68,10 +68,10 @@ export function pinsOf(
 /** The images that `lock` has not read. */
 export function unlockedImages(sources: ArtifactSources, release: Release): string[] {
   const unlocked = chartImages(release).filter(
-    (one) =>
-      one.reference.sha256 === undefined &&
-      !isUnpublished(sources, one) &&
-      lockedImage(sources, one.reference).length === 0,
+    (image) =>
+      image.reference.sha256 === undefined &&
+      !isUnpublished(sources, image) &&
+      lockedImage(sources, image.reference).length === 0,
   );
   return [...new Set(unlocked.map(({ reference }) => taggedImage(reference)))];
 }
@@ -84,15 +84,15 @@ export function pullsOf(
 ): Record<string, string[]> {
   const pins = pinsOf(site, sources, release);
   const pulls: Record<string, string[]> = {};
-  for (const one of chartImages(release).filter(({ runsInUpgrade }) => runsInUpgrade)) {
-    const { sha256 } = one.reference;
+  for (const upgraded of chartImages(release).filter(({ runsInUpgrade }) => runsInUpgrade)) {
+    const { sha256 } = upgraded.reference;
     const image =
-      (one.isPinnable && pins[one.image]) ||
-      taggedImage(one.reference) + (sha256 ? `@sha256:${sha256}` : "");
+      (upgraded.isPinnable && pins[upgraded.image]) ||
+      taggedImage(upgraded.reference) + (sha256 ? `@sha256:${sha256}` : "");
     pulls[image] = [
       ...new Set([
         ...(pulls[image] ?? []),
-        ...runnersOf(site, sources, one).map(({ name }) => name),
+        ...runnersOf(site, sources, upgraded).map(({ name }) => name),
       ]),
     ];
   }
@@ -105,15 +105,15 @@ export function architectureProblems(
   sources: ArtifactSources,
   release: Release,
 ): { isFault: boolean; text: string }[] {
-  return chartImages(release).flatMap((one) => {
-    const runners = runnersOf(site, sources, one);
-    const others = nodesOf(site, one).filter((host) => !runners.includes(host));
+  return chartImages(release).flatMap((image) => {
+    const runners = runnersOf(site, sources, image);
+    const others = nodesOf(site, image).filter((host) => !runners.includes(host));
     if (others[0] === undefined) return [];
     const { architecture } = others[0];
     const advice = runners[0]
       ? `set its pod's \`nodeSelector\` to \`kubernetes.io/arch: ${runners[0].architecture}\``
       : `choose an image or a tag that is built for ${architecture}`;
-    const text = `${taggedImage(one.reference)} is not built for ${architecture}, so it cannot run on ${others.map(({ name }) => name).join(" or ")}; ${advice}`;
+    const text = `${taggedImage(image.reference)} is not built for ${architecture}, so it cannot run on ${others.map(({ name }) => name).join(" or ")}; ${advice}`;
     return { isFault: runners.length === 0, text };
   });
 }

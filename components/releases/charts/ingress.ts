@@ -1,4 +1,4 @@
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import { audienceAnnotation, loginMiddlewares, traefik } from "../../kubernetes/ingress-class";
 import type { Release } from "../schema";
 import { type Audience, hostOfPage, isPublicWebApp, isRoutePath, type Login } from "../schema/page";
@@ -43,9 +43,9 @@ export function ingressEdits(site: Site, release: Release): Pick<ChartEdits, "in
 /** An Ingress can lead to any Service of its namespace. */
 export function loginsAround({ web, releases }: Site, { namespace }: Release): Logins {
   const pages = releases
-    .filter((one) => one.namespace === namespace)
-    .sort((one, other) => (one.name < other.name ? -1 : 1))
-    .flatMap((one) => one.pages);
+    .filter((release) => release.namespace === namespace)
+    .sort((left, right) => (left.name < right.name ? -1 : 1))
+    .flatMap((release) => release.pages);
   return {
     backends: pages.filter(({ login }) => login).map(({ service, port }) => ({ service, port })),
     outranking: pages
@@ -104,7 +104,7 @@ export function chartRoutes(site: Site, release: Release): ChartRoute[] {
   if (web === undefined) return [];
   return rulesOf(site, release)
     .filter((rule) => !pageOver(site, rule))
-    .sort((one, other) => one.path.length - other.path.length)
+    .sort((left, right) => left.path.length - right.path.length)
     .filter((rule, index, all) => all.findIndex(({ host }) => host === rule.host) === index)
     .map((rule): ChartRoute => {
       const { host, service, port } = rule;

@@ -1,5 +1,5 @@
 /** How a network policy finds the pods of a chart, which need not label them. */
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import type { Release } from "../schema";
 
 /** In a namespace of its own, the policy selects all pods, and so those of hooks and operators too. */

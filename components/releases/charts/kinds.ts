@@ -1,5 +1,5 @@
 /** Helm fails on an object whose kind the cluster does not know. */
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import type { Released } from "../live/manifest";
 import type { Release } from "../schema";
 import { at, isCustomResource, listAt, nameOf } from "./objects";

@@ -1,10 +1,10 @@
-import type { ChartImages } from "../../../artifacts/chart-images";
-import { findHelm, installHelm } from "../../../artifacts/helm";
-import { inventoriesOf, statedIn, workerArchitecturesIn } from "../../../artifacts/stated";
-import { patientUpstream, withCause } from "../../../artifacts/upstream";
-import { versions, workstationVersions } from "../../../artifacts/versions";
-import { textAt } from "../../../inventory/load";
-import { positionKey } from "../../../inventory/source";
+import type { ChartImages } from "#artifacts/chart-images";
+import { findHelm, installHelm } from "#artifacts/helm";
+import { inventoriesOf, statedIn, workerArchitecturesIn } from "#artifacts/stated";
+import { patientUpstream, withCause } from "#artifacts/upstream";
+import { versions, workstationVersions } from "#artifacts/versions";
+import { textAt } from "#inventory/load";
+import { positionKey } from "#inventory/source";
 import { chartReleasesIn, type Release } from "../schema";
 import { withReleaseValues } from "../schema/values-files";
 import { chartImages } from "./images";
@@ -45,8 +45,11 @@ export async function chartImagesOfStacks(
     })),
   );
   return {
-    images: releases.flatMap((one) =>
-      chartImages(one).map(({ reference }) => ({ ...reference, architectures: one.architectures })),
+    images: releases.flatMap((release) =>
+      chartImages(release).map(({ reference }) => ({
+        ...reference,
+        architectures: release.architectures,
+      })),
     ),
     failures: releases.flatMap(({ name, rendering }) =>
       rendering?.failure === undefined

@@ -2,13 +2,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { LineCounter, parseAllDocuments } from "yaml";
-import { helmYaml } from "../../../inventory/helm-yaml";
-import { manifestFiles } from "../../../inventory/manifest-files";
-import { firstYamlFault } from "../../../inventory/syntax-faults";
-import { readText } from "../../../inventory/text-file";
-import { UsageError } from "../../../inventory/usage-error";
-import { allAliases } from "../../../inventory/yaml-limits";
-import { sha256 } from "../../../provider/text";
+import { helmYaml } from "#inventory/helm-yaml";
+import { manifestFiles } from "#inventory/manifest-files";
+import { firstYamlFault } from "#inventory/syntax-faults";
+import { readText } from "#inventory/text-file";
+import { UsageError } from "#inventory/usage-error";
+import { allAliases } from "#inventory/yaml-limits";
+import { sha256 } from "#provider/text";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
 import { type Released, singly } from "../live/manifest";
 import type { Release } from "../schema";
@@ -30,7 +30,7 @@ export function withManifestsChart(release: Release, project: string): Release {
   const { name, namespace } = release;
   const folder = release.chart!;
   const texts = manifestFiles(resolve(project, folder))
-    .map((one) => join(folder, one))
+    .map((file) => join(folder, file))
     .map((file) => [file, readText(resolve(project, file), file)] as const);
   const place = `charts/${name}-${sha256(JSON.stringify([namespace, template, texts])).slice(0, 12)}`;
   const valuesFile = join(project, workFolder, `${place}.json`);
@@ -46,9 +46,9 @@ export function withManifestsChart(release: Release, project: string): Release {
       put(`${isCrd(object) ? "crds" : "objects"}/${n}.yaml`, text),
     );
     const images = objects.flatMap(({ object }) =>
-      containersOf(object).map((one) => [
-        `${object.metadata.name}/${String(one["name"])}`,
-        { image: one["image"] },
+      containersOf(object).map((container) => [
+        `${object.metadata.name}/${String(container["name"])}`,
+        { image: container["image"] },
       ]),
     );
     putWorkFile(project, `${place}.json`, JSON.stringify(Object.fromEntries(images)));

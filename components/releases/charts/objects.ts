@@ -1,5 +1,5 @@
 /** Questions about rendered Kubernetes objects. No API server has validated them, so any field may be missing. */
-import { valueAt } from "../../../inventory/source";
+import { valueAt } from "#inventory/source";
 import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { Released } from "../live/manifest";
 
@@ -14,7 +14,7 @@ export function listAt(value: unknown, path: string): Fields[] {
 export const nameOf = ({ kind, metadata }: Released) => `${kind} ${metadata.name}`;
 
 export const ofKind = (objects: readonly Released[], kind: string) =>
-  objects.filter((one) => one.kind === kind);
+  objects.filter((object) => object.kind === kind);
 
 /** Others that end in k8s.io, such as the Gateway API's, come from CRDs. */
 const builtInGroups =
@@ -63,14 +63,14 @@ export const isDeclaredStopped = (object: Fields) =>
 /** The claims that these objects create, also from the templates of StatefulSets. */
 export function createdClaims(objects: readonly Released[]): { name: string; spec: Fields }[] {
   return [
-    ...ofKind(objects, "PersistentVolumeClaim").map((one) => ({
-      name: one.metadata.name,
-      spec: fieldsOf(one["spec"]),
+    ...ofKind(objects, "PersistentVolumeClaim").map((object) => ({
+      name: object.metadata.name,
+      spec: fieldsOf(object["spec"]),
     })),
-    ...ofKind(objects, "StatefulSet").flatMap((one) =>
-      listAt(one, "spec.volumeClaimTemplates").flatMap((template) =>
-        Array.from({ length: Number(at(one, "spec.replicas")) || 1 }, (_, n) => ({
-          name: `${String(at(template, "metadata.name"))}-${one.metadata.name}-${n}`,
+    ...ofKind(objects, "StatefulSet").flatMap((object) =>
+      listAt(object, "spec.volumeClaimTemplates").flatMap((template) =>
+        Array.from({ length: Number(at(object, "spec.replicas")) || 1 }, (_, n) => ({
+          name: `${String(at(template, "metadata.name"))}-${object.metadata.name}-${n}`,
           spec: fieldsOf(template["spec"]),
         })),
       ),
@@ -80,17 +80,19 @@ export function createdClaims(objects: readonly Released[]): { name: string; spe
 
 /** The names of those, and of the other claims that their workloads mount. */
 export function claimsOf(objects: readonly Released[]): { created: string[]; mounted: string[] } {
-  const templatesOf = (one: Released) =>
-    listAt(one, "spec.volumeClaimTemplates").map((it) => at(it, "metadata.name"));
+  const templatesOf = (object: Released) =>
+    listAt(object, "spec.volumeClaimTemplates").map((template) => at(template, "metadata.name"));
   const created = createdClaims(objects).map(({ name }) => name);
   const mounted = objects
     .filter(({ kind }) => kind !== "Job" && kind !== "Pod")
-    .flatMap((one) =>
-      listAt(podSpecOf(one), "volumes").filter(({ name }) => !templatesOf(one).includes(name)),
+    .flatMap((object) =>
+      listAt(podSpecOf(object), "volumes").filter(
+        ({ name }) => !templatesOf(object).includes(name),
+      ),
     )
     .flatMap((volume) => at(volume, "persistentVolumeClaim.claimName") ?? [])
     .map(String);
-  return { created, mounted: [...new Set(mounted)].filter((one) => !created.includes(one)) };
+  return { created, mounted: [...new Set(mounted)].filter((claim) => !created.includes(claim)) };
 }
 
 /** A Secret's `data` and `stringData`, all in base64. */

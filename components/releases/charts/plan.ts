@@ -1,6 +1,6 @@
-import type { ArtifactSources } from "../../../artifacts/resolve";
-import { isNode, type Site } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
+import type { ArtifactSources } from "#artifacts/resolve";
+import { isNode, type Site } from "#inventory/site";
+import { accessOf } from "#provider/access";
 import { directoryOn } from "../../volumes/live/local-disk";
 import { localVolumesOf } from "../../volumes/local";
 import { planVolumes, volumeHosts } from "../../volumes/plan";

@@ -1,7 +1,7 @@
 import { type Document, isMap, isScalar, isSeq, parseAllDocuments } from "yaml";
-import { helmYaml } from "../../../inventory/helm-yaml";
-import { allAliases } from "../../../inventory/yaml-limits";
-import { sha256 } from "../../../provider/text";
+import { helmYaml } from "#inventory/helm-yaml";
+import { allAliases } from "#inventory/yaml-limits";
+import { sha256 } from "#provider/text";
 import { entryPointsOf, routerAnnotation, traefik } from "../../kubernetes/ingress-class";
 import {
   annotated,
@@ -65,7 +65,7 @@ export function postRender(manifest: string, edits: ChartEdits): string {
     : [];
   return [...parseAllDocuments(manifest, helmYaml)]
     .flatMap((document) => splicesOf(document.contents, document, edits, services))
-    .sort(([one], [other]) => other - one)
+    .sort(([left], [right]) => right - left)
     .reduce((all, [start, end, text]) => {
       // The range of a block includes its last line break.
       return all.slice(0, start) + text + (all[end - 1] === "\n" ? "\n" : "") + all.slice(end);
@@ -85,7 +85,7 @@ function splicesOf(
   };
   const kind = String(node.get("kind"));
   if (kind.endsWith("List"))
-    return itemsAt("items").flatMap((one) => splicesOf(one, document, edits, services));
+    return itemsAt("items").flatMap((item) => splicesOf(item, document, edits, services));
   if (kind === "Ingress" && edits.ingress) {
     const ingress = node.toJS(document, allAliases) as Released;
     const { from, throughTunnel, otherClasses, logins } = edits.ingress;

@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { packageRoot } from "../../../inventory/project";
-import { quote } from "../../../provider/shell-file";
-import { sha256 } from "../../../provider/text";
+import { packageRoot } from "#inventory/project";
+import { quote } from "#provider/shell-file";
+import { sha256 } from "#provider/text";
 import type { ChartEdits } from "./post-render";
 import { putWorkFile } from "./work-folder";
 

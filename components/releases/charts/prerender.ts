@@ -2,8 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { manifestFiles } from "../../../inventory/manifest-files";
-import { sha256 } from "../../../provider/text";
+import { manifestFiles } from "#inventory/manifest-files";
+import { sha256 } from "#provider/text";
 import type { Fields } from "../../kubernetes/live/api/fields";
 import { releasedObjects } from "../live/manifest";
 import { inOrder, withChartDigest } from "../plan";
@@ -57,7 +57,7 @@ export function withRenderedCharts<Site extends WithCharts>(site: Site, project:
     for (const version of release.rendering?.facts?.apiVersions ?? []) apiVersions.add(version);
     done.set(release.name, release);
   }
-  return { ...site, releases: site.releases.map((one) => done.get(one.name) ?? one) };
+  return { ...site, releases: site.releases.map((release) => done.get(release.name) ?? release) };
 }
 
 function render(
@@ -67,7 +67,7 @@ function render(
 ): Rendering {
   const digest = chartDigest(resolve(project, source.path));
   const placeholders = Object.fromEntries(
-    mentionsIn(values).map((one) => [one, secretPlaceholder]),
+    mentionsIn(values).map((secret) => [secret, secretPlaceholder]),
   );
   const input = withSecrets(
     JSON.stringify(withChartDigest(values, published ? undefined : digest)),
@@ -90,10 +90,10 @@ function render(
     const isFromCrds = (text: string) =>
       /^---\n# Source: [^/\n]+(\/charts\/[^/\n]+)*\/crds\//.test(text);
     const files = filesOf("--include-crds");
-    const objects = parse(files.filter((one) => !isFromCrds(one)));
+    const objects = parse(files.filter((file) => !isFromCrds(file)));
     const crds = parse(files.filter(isFromCrds)).filter(isCrd);
     const hasSecrets = objects.some(({ kind }) => kind === "Secret");
-    const again = hasSecrets ? parse(filesOf().filter((one) => !files.includes(one))) : [];
+    const again = hasSecrets ? parse(filesOf().filter((file) => !files.includes(file))) : [];
     putWorkFile(project, `${place}.crds.json`, JSON.stringify(crds));
     const misspellings = findMisspellings(
       JSON.parse(input) as Fields,

@@ -66,15 +66,15 @@ function hostPortOf(workload: Released, target: unknown): number | undefined {
 }
 
 export function rulesOf(ingress: Released, services: readonly ChartService[]): IngressRule[] {
-  const foreignAuth = Object.keys(annotationsOf(ingress)).find((it) =>
-    foreignAuthAnnotation.test(it),
+  const foreignAuth = Object.keys(annotationsOf(ingress)).find((annotation) =>
+    foreignAuthAnnotation.test(annotation),
   );
   const ruleOf = (host: unknown, { path, backend }: Fields): IngressRule => {
     const service = String(at(backend, "service.name"));
     const { number, name } = fieldsOf(at(backend, "service.port"));
     const named = services
-      .find((one) => one.name === service)
-      ?.ports.find((one) => one.name === name);
+      .find((candidate) => candidate.name === service)
+      ?.ports.find((port) => port.name === name);
     const className = ingressClassOf(ingress);
     return {
       ingress: String(at(ingress, "metadata.name")),
@@ -92,7 +92,7 @@ export function rulesOf(ingress: Released, services: readonly ChartService[]): I
   const backend = at(ingress, "spec.defaultBackend");
   return [
     ...listAt(ingress, "spec.rules").flatMap((rule) =>
-      listAt(rule, "http.paths").map((one) => ruleOf(rule["host"], one)),
+      listAt(rule, "http.paths").map((path) => ruleOf(rule["host"], path)),
     ),
     ...(backend === undefined ? [] : [ruleOf("*", { backend })]),
   ];
@@ -103,7 +103,7 @@ export type Backend = Pick<IngressRule, "service" | "port">;
 
 /** Whether both may lead to the same port of the same pods, as a headless Service and its ordinary twin do. */
 export function isSameBackend(
-  one: Backend,
+  backend: Backend,
   other: Backend,
   services: readonly ChartService[],
 ): boolean {
@@ -111,17 +111,17 @@ export function isSameBackend(
     const found = services.find(({ name }) => name === service);
     return {
       labels: Object.entries(found?.selector ?? {}).map((label) => label.join("=")),
-      target: found?.ports.find((it) => it.port === port)?.target ?? port,
+      target: found?.ports.find((candidate) => candidate.port === port)?.target ?? port,
     };
   };
-  const [a, b] = [resolve(one), resolve(other)];
+  const [a, b] = [resolve(backend), resolve(other)];
   const isSubset = (few: string[], all: string[]) =>
     few.length > 0 && few.every((label) => all.includes(label));
-  if (one.service === other.service)
-    return a.target === b.target || one.port === undefined || other.port === undefined;
+  if (backend.service === other.service)
+    return a.target === b.target || backend.port === undefined || other.port === undefined;
   return (
     (isSubset(a.labels, b.labels) || isSubset(b.labels, a.labels)) &&
-    (a.target === b.target || one.port === other.port)
+    (a.target === b.target || backend.port === other.port)
   );
 }
 

@@ -1,5 +1,5 @@
 /** What Helm would wait for in vain. These are warnings, since the cluster may have a controller that the inventory does not show. */
-import { type Site, withRole } from "../../../inventory/site";
+import { type Site, withRole } from "#inventory/site";
 import { type ChartClaim, chartClaims, isServedByRelease } from "../../volumes/charts";
 import { hasVolumes, planVolumes } from "../../volumes/plan";
 import { volumesDefaults } from "../../volumes/schema";
@@ -8,16 +8,16 @@ import type { Release } from "../schema";
 export function unservedWarnings(site: Site, release: Release): string[] {
   const { loadBalancers = [], operated = [] } = release.rendering?.facts ?? {};
   const claims = chartClaims(site).filter(
-    (one) =>
-      one.release.name === release.name &&
-      !(one.location && hasVolumes(site)) &&
-      !isServedByRelease(site, one.className),
+    (claim) =>
+      claim.release.name === release.name &&
+      !(claim.location && hasVolumes(site)) &&
+      !isServedByRelease(site, claim.className),
   );
   const isProvisioned = planVolumes(site) !== undefined || isServedByRelease(site, undefined);
   return [
     ...claims.map(
-      (one) =>
-        `nothing will serve its PersistentVolumeClaim ${one.name}, ${causeAndCure(site, one)}`,
+      (claim) =>
+        `nothing will serve its PersistentVolumeClaim ${claim.name}, ${causeAndCure(site, claim)}`,
     ),
     ...(isProvisioned ? [] : operated).map(
       (name) =>

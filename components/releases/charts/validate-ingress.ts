@@ -1,5 +1,5 @@
-import { quoted } from "../../../inventory/one-line";
-import type { Site } from "../../../inventory/site";
+import { quoted } from "#inventory/one-line";
+import type { Site } from "#inventory/site";
 import type { Release } from "../schema";
 import { bypassingRules, getsLogin, isServed, otherClassesOf, pageOver } from "./ingress";
 import type { IngressRule } from "./rendering";

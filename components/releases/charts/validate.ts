@@ -1,10 +1,10 @@
 /** Faults and warnings that show once a site's charts are rendered. */
-import type { ArtifactSources } from "../../../artifacts/resolve";
-import { defaults } from "../../../inventory/defaults";
-import { pathText } from "../../../inventory/fault";
-import { shown } from "../../../inventory/one-line";
-import type { Site } from "../../../inventory/site";
-import { command, didYouMean } from "../../../inventory/suggest";
+import type { ArtifactSources } from "#artifacts/resolve";
+import { defaults } from "#inventory/defaults";
+import { pathText } from "#inventory/fault";
+import { shown } from "#inventory/one-line";
+import type { Site } from "#inventory/site";
+import { command, didYouMean } from "#inventory/suggest";
 import type { ComponentFault } from "../../refuse";
 import { backupOf } from "../../volumes/backup-modes";
 import { volumesOf } from "../../volumes/model";
@@ -80,7 +80,9 @@ function metricsFaults({ name, metrics, rendering }: Release): ComponentFault[] 
   const services = rendering.facts.services.filter(
     ({ selector }) => Object.keys(selector).length > 0,
   );
-  const ports = services.find((one) => one.name === metrics.service)?.ports.map(({ port }) => port);
+  const ports = services
+    .find((service) => service.name === metrics.service)
+    ?.ports.map(({ port }) => port);
   if (ports?.includes(metrics.port)) return [];
   const path = `releases.${name}.metrics`;
   if (ports !== undefined)
@@ -95,7 +97,7 @@ function metricsFaults({ name, metrics, rendering }: Release): ComponentFault[] 
       ? "enable one in `values`"
       : didYouMean(
           metrics.service,
-          services.map((one) => one.name),
+          services.map((service) => service.name),
         );
   return [
     {

@@ -1,6 +1,6 @@
-import { shown } from "../../../inventory/one-line";
-import { text } from "../../../inventory/schema/texts";
-import { suggest } from "../../../inventory/suggest";
+import { shown } from "#inventory/one-line";
+import { text } from "#inventory/schema/texts";
+import { suggest } from "#inventory/suggest";
 
 /** @see capabilities(7) */
 const names =

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { type ImageReference, parseImage } from "../../../inventory/image-reference";
-import { sortedEntries } from "../../../inventory/sorted-entries";
+import { type ImageReference, parseImage } from "#inventory/image-reference";
+import { sortedEntries } from "#inventory/sorted-entries";
 import { dataStopSeconds, defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
 import { type Build, buildOf, builtImage } from "../schema/build";
 import { type ContainerConfig, containerDefaults } from "../schema/container";
@@ -176,7 +176,9 @@ function asStrings(values: Readonly<Record<string, unknown>> = {}): Record<strin
 
 function stopSecondsOf({ stopTimeout, volumes = {} }: ContainerConfig): number {
   if (stopTimeout !== undefined) return secondsOf(String(stopTimeout));
-  const writes = Object.values(volumes).some((one) => typeof one === "string" || !one.readOnly);
+  const writes = Object.values(volumes).some(
+    (volume) => typeof volume === "string" || !volume.readOnly,
+  );
   return writes ? dataStopSeconds : defaultStopSeconds;
 }
 

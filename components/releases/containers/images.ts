@@ -1,8 +1,8 @@
-import { isRead, lockedImage } from "../../../artifacts/images";
-import type { ArtifactSources } from "../../../artifacts/resolve";
-import { taggedImage } from "../../../inventory/image-reference";
-import { type Architecture, type Host, type Site, withRole } from "../../../inventory/site";
-import { command } from "../../../inventory/suggest";
+import { isRead, lockedImage } from "#artifacts/images";
+import type { ArtifactSources } from "#artifacts/resolve";
+import { taggedImage } from "#inventory/image-reference";
+import { type Architecture, type Host, type Site, withRole } from "#inventory/site";
+import { command } from "#inventory/suggest";
 import type { ComponentFault } from "../../refuse";
 import type { Release } from "../schema";
 import { allowAdvice, allows } from "../schema/allowances";
@@ -22,7 +22,7 @@ export function canRun(
 export function candidatesFor(site: Site, members: readonly Container[]): readonly Host[] {
   const workers = withRole(site, "worker");
   const named = workers.filter(({ name }) => members.some(({ host }) => host === name));
-  const untainted = workers.filter(({ taints }) => !taints.some((one) => /:No\w+$/.test(one)));
+  const untainted = workers.filter(({ taints }) => !taints.some((taint) => /:No\w+$/.test(taint)));
   return [named, untainted, workers].find(({ length }) => length > 0) ?? [];
 }
 
@@ -31,7 +31,7 @@ export const runnersAmong = (
   hosts: readonly Host[],
   sources: ArtifactSources,
   members: readonly Container[],
-) => hosts.filter((host) => members.every((one) => canRun(sources, host, one)));
+) => hosts.filter((host) => members.every((container) => canRun(sources, host, container)));
 
 /** The architecture that a pod must be kept to; undefined if every worker that may get it can run it. */
 export function onlyArchitecture(
@@ -68,7 +68,10 @@ export function imageFaults(site: Site, sources: ArtifactSources): ComponentFaul
   return site.releases.flatMap((release) =>
     [
       ...(release.programs ?? [])
-        .filter((one) => one.build === undefined && digestOf(site, sources, one) === undefined)
+        .filter(
+          (container) =>
+            container.build === undefined && digestOf(site, sources, container) === undefined,
+        )
         .map(
           ({ image }) =>
             `${taggedImage(image)} has no digest in the lock file; add it with "${command("lock")}"`,
@@ -86,7 +89,7 @@ function architectureReason(
   const candidates = candidatesFor(site, members);
   if (runnersAmong(candidates, sources, members).length > 0) return undefined;
   const missing = members
-    .filter((one) => candidates.some((host) => !canRun(sources, host, one)))
+    .filter((container) => candidates.some((host) => !canRun(sources, host, container)))
     .map(({ image }) => {
       const only = lockedImage(sources, image)[0]!.architecture;
       return `${taggedImage(image)} is built only for ${only}`;

@@ -36,11 +36,11 @@ export function podsSharingClaims(
   all: readonly Container[],
 ): string[] {
   const claimsOf = ({ volumes }: Container) =>
-    volumes.flatMap((one) => ("claim" in one ? one.claim : []));
+    volumes.flatMap((volume) => ("claim" in volume ? volume.claim : []));
   const claims = members.flatMap(claimsOf);
   const pods = all
-    .filter((one) => !runsOnSchedule(one, all))
-    .filter((one) => claimsOf(one).some((claim) => claims.includes(claim)))
+    .filter((container) => !runsOnSchedule(container, all))
+    .filter((container) => claimsOf(container).some((claim) => claims.includes(claim)))
     .map(({ pod }) => pod);
   return all.flatMap(({ name, replicas }) => (pods.includes(name) && replicas > 0 ? name : []));
 }

@@ -2,7 +2,7 @@
  * Cron schedules in UTC, as Kubernetes' CronJob controller reads them.
  * @see github.com/robfig/cron/v3, ParseStandard
  */
-import { quoted } from "../../../inventory/one-line";
+import { quoted } from "#inventory/one-line";
 
 /** The values that each field of a schedule allows, in ascending order. */
 export interface Schedule {

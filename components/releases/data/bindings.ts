@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type Site, withRole } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
+import { type Site, withRole } from "#inventory/site";
+import { accessOf } from "#provider/access";
 import { chartClaims } from "../../volumes/charts";
 import { DiskLinks } from "../../volumes/kinds/disk-links/resource";
 import { sharedStorage } from "../../volumes/live/folders";

@@ -1,8 +1,8 @@
 /** The commands with which an owner takes files to their new volume. */
 import { posix } from "node:path";
-import { command } from "../../../inventory/suggest";
-import type { HostAccess } from "../../../provider/access";
-import { quote } from "../../../provider/shell-file";
+import { command } from "#inventory/suggest";
+import type { HostAccess } from "#provider/access";
+import { quote } from "#provider/shell-file";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { dataFolderOf, type StoredMount } from "./mounts";
 

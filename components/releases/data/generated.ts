@@ -1,7 +1,7 @@
 /** Keeps a release from starting on its data with the secrets of another `secretSeed`, also after a `destroy`. */
-import type { Reader, Session } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows, wordAndRest } from "../../../provider/text";
+import type { Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows, wordAndRest } from "#provider/text";
 import { stackFileAdvice } from "../../secrets";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { allowAdvice } from "../schema/allowances";

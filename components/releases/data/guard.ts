@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Site } from "../../../inventory/site";
-import { sha256 } from "../../../provider/text";
+import type { Site } from "#inventory/site";
+import { sha256 } from "#provider/text";
 import { allows } from "../schema/allowances";
 import { ReleaseData } from "../kinds/release-data/resource";
 import { generatedSecretsOf, planDataUsers } from "./mounts";

@@ -1,8 +1,8 @@
 /** A new volume must not take the place of files that a container has written. */
-import type { Reader } from "../../../provider/kind";
-import { quote } from "../../../provider/shell-file";
-import { RemoteError } from "../../../provider/ssh/errors";
-import { rows } from "../../../provider/text";
+import type { Reader } from "#provider/kind";
+import { quote } from "#provider/shell-file";
+import { RemoteError } from "#provider/ssh/errors";
+import { rows } from "#provider/text";
 import { hiddenFilesProbe } from "../../kubernetes/live/pods/unkept";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { copyCommand, type DataHosts, folderOf, type HostFolder, importFrom } from "./copy-advice";

@@ -1,5 +1,5 @@
-import { type Site, withRole } from "../../../inventory/site";
-import { accessOf, type HostAccess } from "../../../provider/access";
+import { type Site, withRole } from "#inventory/site";
+import { accessOf, type HostAccess } from "#provider/access";
 import { sharedFilesOf } from "../../shared-files";
 import { localFolder } from "../../volumes/live/local-disk";
 import { localVolumes, workerOf } from "../../volumes/local";
@@ -74,14 +74,14 @@ export function planReadPaths(site: Site, release: Release): ReadPaths[] {
   const readBy = ({ volumes }: Container) =>
     volumes.flatMap((volume) => ("path" in volume && volume.readOnly ? volume.path : []));
   if (containers.flatMap(readBy).length === 0) return [];
-  const written = site.releases.flatMap((one) => writablePaths(site, one));
+  const written = site.releases.flatMap((release) => writablePaths(site, release));
   const shared = sharedFilesOf(site);
   const mustExist = (path: string) =>
     !written.some((other) => isWithin(other, path)) &&
     !shared.some(({ mountPoint }) => isWithin(path, mountPoint));
   return withRole(site, "worker").flatMap((host) => {
     const here = containers.filter(
-      (one) => (workerOf(site, release, one) ?? host.name) === host.name,
+      (container) => (workerOf(site, release, container) ?? host.name) === host.name,
     );
     const paths = [...new Set(here.flatMap(readBy))].filter(mustExist);
     return paths.length === 0 ? [] : { access: accessOf(host), paths };

@@ -1,6 +1,6 @@
 /** The input `mounts` of ReleaseData: the folder behind each mount of each container, for images and charts alike. */
 import { posix } from "node:path";
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import { isSystemPath } from "../../volumes/backup-modes";
 import { sharedStorage } from "../../volumes/live/folders";
 import { type Volume, volumesOf } from "../../volumes/model";

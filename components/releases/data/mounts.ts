@@ -1,7 +1,7 @@
 /** The flat format in which `ReleaseData` keeps the volumes of the last run. Only this module knows what its keys mean. */
 import { posix } from "node:path";
-import type { Site } from "../../../inventory/site";
-import { sortedEntries } from "../../../inventory/sorted-entries";
+import type { Site } from "#inventory/site";
+import { sortedEntries } from "#inventory/sorted-entries";
 import { type Location, sharedStorage } from "../../volumes/live/folders";
 import { localFolder, parseLocation } from "../../volumes/live/local-disk";
 import { isClaim, type Volume, volumesOf } from "../../volumes/model";

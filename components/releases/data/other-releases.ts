@@ -1,5 +1,5 @@
-import { command } from "../../../inventory/suggest";
-import { sameValue } from "../../../provider/grpc/detailed-diff";
+import { command } from "#inventory/suggest";
+import { sameValue } from "#provider/grpc/detailed-diff";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { isLeftOut, namedReleases } from "../named-releases";
 import { parseKey } from "./mounts";

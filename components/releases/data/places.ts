@@ -1,5 +1,5 @@
-import { type Site, withRole } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
+import { type Site, withRole } from "#inventory/site";
+import { accessOf } from "#provider/access";
 import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
 import { planImpliedNamespaces } from "../../migrations/default-namespace";
 import { isClaim, siteVolumes } from "../../volumes/model";

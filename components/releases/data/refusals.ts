@@ -1,5 +1,5 @@
-import type { Reader } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
+import type { Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { findFolders, type Folders } from "../../volumes/live/folders";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { formerMounts } from "../../migrations/release-data";

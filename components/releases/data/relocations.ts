@@ -1,4 +1,4 @@
-import { command, replaceCommand } from "../../../inventory/suggest";
+import { command, replaceCommand } from "#inventory/suggest";
 import {
   type Folders,
   hasData,

@@ -1,4 +1,4 @@
-import { sortedEntries } from "../../../inventory/sorted-entries";
+import { sortedEntries } from "#inventory/sorted-entries";
 import { allowAdvice } from "../schema/allowances";
 import {
   type ClaimMount,

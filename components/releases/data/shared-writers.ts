@@ -1,4 +1,4 @@
-import { type Host, type Site, withRole } from "../../../inventory/site";
+import { type Host, type Site, withRole } from "#inventory/site";
 import { workerOf } from "../../volumes/local";
 import { claimFolder } from "../../volumes/plan";
 import { type Container, isWithin } from "../containers/containers";

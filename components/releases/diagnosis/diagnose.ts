@@ -1,6 +1,6 @@
 /** Why a release does not work. A run, `status` and `ps` all ask here. */
-import type { HostAccess } from "../../../provider/access";
-import type { Reader } from "../../../provider/kind";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { maxListedPods, type Pod } from "../../kubernetes/live/pods/pod";
 import type { Named } from "../../lifecycle/steps";
@@ -56,7 +56,7 @@ export async function latestPodsOf(get: Get, revision: StoredRelease): Promise<P
   return workloads.flatMap(({ pods }) =>
     pods
       .filter(({ metadata }) => !metadata.deletionTimestamp)
-      .sort((one, other) => (created(one) < created(other) ? -1 : 1))
+      .sort((left, right) => (created(left) < created(right) ? -1 : 1))
       .slice(-1)
       .filter(({ status }) => status?.phase !== "Succeeded"),
   );
@@ -83,7 +83,7 @@ export function diagnose(
   const keyOf = ({ pod: { metadata }, cause }: Finding) =>
     `${metadata.ownerReferences?.[0]?.uid ?? metadata.name} ${cause}`;
   const listed = [...new Map(findings.map((finding) => [keyOf(finding), finding])).values()]
-    .toSorted((one, other) => Number(hasFailed(other)) - Number(hasFailed(one)))
+    .toSorted((left, right) => Number(hasFailed(right)) - Number(hasFailed(left)))
     .slice(0, maxListedPods);
   return Promise.all(
     listed.map(async (found) => {

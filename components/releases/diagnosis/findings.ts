@@ -44,7 +44,7 @@ export function findingsOf(pod: Pod, events: readonly PodEvent[]): Finding[] {
   if (pod.spec?.nodeName === undefined) return [{ pod, ...unscheduled(pod) }];
   const own = events
     .filter(({ involvedObject }) => involvedObject.uid === pod.metadata.uid)
-    .sort((one, other) => (one.lastTimestamp ?? "").localeCompare(other.lastTimestamp ?? ""));
+    .sort((left, right) => (left.lastTimestamp ?? "").localeCompare(right.lastTimestamp ?? ""));
   const unready = containersOf(pod).filter(({ ready }) => !ready);
   const findings = unready.flatMap((container) => {
     const path = `{${container.name}}`;
@@ -122,7 +122,7 @@ function judgePull(
   message: string,
   events: readonly PodEvent[],
 ): Verdict {
-  const failure = events.findLast((one) => one.message?.startsWith("Failed to pull"))?.message;
+  const failure = events.findLast((event) => event.message?.startsWith("Failed to pull"))?.message;
   const text = (failure ?? message).replace(/.*failed to pull and unpack image "[^"]*": /, "");
   const isRefused = reason === "InvalidImageName" || refusedPull.test(text);
   return {
@@ -174,7 +174,7 @@ function judgeStartError(pod: Pod, name: string, message: string): Verdict {
 }
 
 function judgeRunning(pod: Pod, name: string, events: readonly PodEvent[]): Verdict {
-  const init = pod.spec?.initContainers?.find((one) => one.name === name);
+  const init = pod.spec?.initContainers?.find((container) => container.name === name);
   if (init === undefined ? !keepsRunning(pod) : init.restartPolicy === undefined)
     return { condition: "starting", cause: `${name} is still working` };
   const failure = events.findLast(({ reason }) => reason === "Unhealthy")?.message?.trim();

@@ -1,8 +1,8 @@
 /** Where a container listens, which only its node knows. */
-import type { HostAccess } from "../../../provider/access";
-import type { Reader } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { type Finding, probedPortOf } from "./findings";
 
 const LIST = shellScripts(__dirname, "listeners.sh")("list_listeners");
@@ -56,7 +56,7 @@ export function withListeners(finding: Finding, listeners: readonly Listener[]):
   // In the host's network, all ports of the host would be listed.
   if (listeners.length === 0 || pod.spec?.hostNetwork) return finding;
   const places = listeners
-    .toSorted((one, other) => one.port - other.port)
+    .toSorted((left, right) => left.port - right.port)
     .map(({ port, isLoopback }) => (isLoopback ? `127.0.0.1:${port}` : String(port)));
   return {
     ...finding,

@@ -1,4 +1,4 @@
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import type { Get } from "../../kubernetes/live/api/helm-records";
 import type { Pod } from "../../kubernetes/live/pods/pod";
 import { newestRevision } from "../live/record";
@@ -20,7 +20,7 @@ export async function liveSecretsOf(
     ({ name }) => name === release.name || owners.includes(name),
   );
   const values = await Promise.all([
-    ...related.map((one) => givenToHelm(get, one)),
+    ...related.map((release) => givenToHelm(get, release)),
     ...secretsOfEnvironment(pods).map((name) => valuesOfSecret(get, release.namespace, name)),
   ]);
   return values.flat();

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import { mask } from "../../../provider/ssh/mask";
+import { mask } from "#provider/ssh/mask";
 import { containersOf, type Pod, shouldRun } from "../../kubernetes/live/pods/pod";
 
 const maxLines = 10;
@@ -53,7 +53,7 @@ function lastDistinct(lines: readonly string[]): string[] {
 
 /** A log without secrets, colours and control characters. Long lines are cut only after masking, so that no secret is cut. */
 export function quotableLines(log: string, secrets: readonly string[]): string[] {
-  const pieces = secrets.flatMap(spellingsOf).sort((one, other) => other.length - one.length);
+  const pieces = secrets.flatMap(spellingsOf).sort((left, right) => right.length - left.length);
   return mask(stripVTControlCharacters(log), pieces)
     .split("\n")
     .map((line) => line.replace(/\p{Cc}/gu, " ").trimEnd())

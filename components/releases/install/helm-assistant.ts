@@ -2,14 +2,14 @@ import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { getFrom, isUnfinished, type StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../lifecycle/steps";
 import { findingsAmong } from "../diagnosis/diagnose";
-import { Outlook } from "../kinds/release-check/outlook";
+import { Readiness } from "../kinds/release-check/readiness";
 import { advanceRollout, awaitedObjects, readRollout } from "../kinds/release-check/rollout";
 import { newestRevision } from "../live/record";
 import { startUndeclared } from "./undeclared-replicas";
 
 /** Does for a chart that Helm is working on what a ReleaseCheck does afterwards. */
 export class HelmAssistant {
-  private readonly outlook = new Outlook();
+  private readonly readiness = new Readiness();
 
   constructor(private readonly named: Named) {}
 
@@ -31,7 +31,7 @@ export class HelmAssistant {
     const { name, namespace = "" } = job.metadata;
     const rollout = await readRollout(getFrom(api), [job]);
     const findings = await findingsAmong(getFrom(api), namespace, rollout.pods);
-    if (this.outlook.judge(rollout, findings, isOtherStarting, Date.now()).outcome !== "failed")
+    if (this.readiness.assess(rollout, findings, isOtherStarting, Date.now()).outcome !== "failed")
       return;
     await api.request({
       method: "PATCH",

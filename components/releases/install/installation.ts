@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import { setTimeout as pause } from "node:timers/promises";
-import { Slots } from "../../../provider/ssh/slots";
+import { Slots } from "#provider/ssh/slots";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import {
   type Diagnosis,
@@ -47,8 +47,8 @@ export interface Installation {
   readonly revision: pulumi.OutputInstance<Revised>;
   /** @default absent: it is no chart, or is not rendered before Helm runs */
   readonly chart?: pulumi.OutputInstance<ChartInputs> | undefined;
-  /** @default absent: it takes its turn when its prerequisite is done */
-  readonly turn?: Turn | undefined;
+  /** @default absent: it takes its slot when its prerequisite is done */
+  readonly slot?: Slot | undefined;
 }
 
 interface Steps {
@@ -58,7 +58,7 @@ interface Steps {
 }
 
 /** One of the limited places for a release that is being installed. */
-export interface Turn {
+export interface Slot {
   /** What it was asked for after. */
   readonly begun: Promise<pulumi.Resource[]>;
   end(): void;
@@ -72,7 +72,7 @@ export interface Turn {
  */
 export class Installations {
   private readonly slots: Slots;
-  /** The releases that have their turn, and in which nothing has failed. */
+  /** The releases that have their slot, and in which nothing has failed. */
   private readonly starting = new Set<string>();
   /** Why pods were last found not ready, by release. After a timeout, Helm deletes the workloads that an upgrade has added. */
   private readonly lastDiagnoses = new Map<string, readonly Diagnosis[]>();
@@ -87,10 +87,10 @@ export class Installations {
   }
 
   /**
-   * Asks for a turn when these resources are done. A release that is stopped for its backup needs one before that, or it would
+   * Asks for a slot when these resources are done. A release that is stopped for its backup needs one before that, or it would
    * stay stopped while it waits.
    */
-  turnAfter(resources: pulumi.Resource[]): Turn {
+  slotAfter(resources: pulumi.Resource[]): Slot {
     if (pulumi.runtime.isDryRun()) return { begun: Promise.resolve(resources), end() {} };
     let end!: () => void;
     const ended = new Promise<void>((resolve) => (end = resolve));
@@ -104,10 +104,10 @@ export class Installations {
 
   /**
    * @param prerequisite what the release depends on
-   * @param create declares the release with these options, and what waits for its pods, which has the turn until it is done
+   * @param create declares the release with these options, and what waits for its pods, which has the slot until it is done
    */
   add<Made extends Steps>(
-    one: Installation,
+    installation: Installation,
     prerequisite: pulumi.Resource,
     create: (options: pulumi.CustomResourceOptions) => Made,
   ): Made {
@@ -115,94 +115,104 @@ export class Installations {
     if (pulumi.runtime.isDryRun()) return create({ dependsOn: [prerequisite] });
 
     const hooks = {
-      onError: [this.errorHook(one)],
-      beforeCreate: [this.createHook(one)],
-      beforeUpdate: [this.updateHook(one)],
+      onError: [this.errorHook(installation)],
+      beforeCreate: [this.createHook(installation)],
+      beforeUpdate: [this.updateHook(installation)],
     };
-    const { begun, end } = one.turn ?? this.turnAfter([prerequisite]);
+    const { begun, end } = installation.slot ?? this.slotAfter([prerequisite]);
     const dependsOn = Promise.all([begun, valueOf(prerequisite.urn)]).then(() => {
       // A release that has failed starts nothing more.
-      void this.watch(one, made, end).finally(end);
+      void this.watch(installation, installed, end).finally(end);
       return [prerequisite];
     });
-    const made = create({ hooks, dependsOn });
-    return made;
+    const installed = create({ hooks, dependsOn });
+    return installed;
   }
 
   /** Until the engine is done with the release. */
-  private async watch(one: Installation, { helm, ready }: Steps, onFailure: () => void) {
+  private async watch(installation: Installation, { helm, ready }: Steps, onFailure: () => void) {
     // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
     const done = valueOf(ready.urn).then(() => true);
-    const assistant = new HelmAssistant(one);
-    this.starting.add(one.release);
-    void done.then(() => this.starting.delete(one.release));
-    let isHelmsTurn = one.isChart;
+    const assistant = new HelmAssistant(installation);
+    this.starting.add(installation.release);
+    void done.then(() => this.starting.delete(installation.release));
+    let isHelmsTurn = installation.isChart;
     void valueOf(helm.urn).then(() => (isHelmsTurn = false));
     // If the run is cancelled, no answer comes, and the timer must not keep the program alive.
     const interval = () =>
       pause((isHelmsTurn ? helmIntervalSeconds : intervalSeconds) * 1000, false, { ref: false });
     while (!(await Promise.race([done, interval()]))) {
-      const isOtherStarting = [...this.starting].some((release) => release !== one.release);
+      const isOtherStarting = [...this.starting].some(
+        (release) => release !== installation.release,
+      );
       if (isHelmsTurn) await this.ask((api) => assistant.assist(api, isOtherStarting), undefined);
-      const diagnoses = await this.diagnoses(one);
+      const diagnoses = await this.diagnoses(installation);
       if (diagnoses.some(hasFailed)) {
-        this.starting.delete(one.release);
+        this.starting.delete(installation.release);
         onFailure();
       }
       if (!isHelmsTurn || diagnoses.length === 0) continue;
-      this.lastDiagnoses.set(one.release, diagnoses);
-      progress(one, diagnoses.map(summaryOf).join("; "));
+      this.lastDiagnoses.set(installation.release, diagnoses);
+      progress(installation, diagnoses.map(summaryOf).join("; "));
     }
   }
 
-  private createHook(one: Installation): pulumi.ResourceHook {
-    return new pulumi.ResourceHook(`${one.resourceName} create`, async ({ newInputs }) => {
+  private createHook(installation: Installation): pulumi.ResourceHook {
+    return new pulumi.ResourceHook(`${installation.resourceName} create`, async ({ newInputs }) => {
       // The plugin has replaced the inputs by the old ones, of which there are none.
-      if (newInputs?.["chart"] === undefined) throw new Error(skippedAfterOutage(one.release));
-      const declared = { ...one, ...(await valueOf(one.revision)) };
+      if (newInputs?.["chart"] === undefined)
+        throw new Error(skippedAfterOutage(installation.release));
+      const declared = { ...installation, ...(await valueOf(installation.revision)) };
       const refusal = await this.ask((api) => prepareAdoption(api, declared), undefined);
       if (refusal !== undefined) throw new Error(refusal);
     });
   }
 
-  private updateHook(one: Installation): pulumi.ResourceHook {
+  private updateHook(installation: Installation): pulumi.ResourceHook {
     const { signal } = new AbortController();
-    const session = { signal, progress: (text: string) => progress(one, text) };
-    return new pulumi.ResourceHook(`${one.resourceName} update`, async () => {
-      const { release, namespace } = one;
+    const session = { signal, progress: (text: string) => progress(installation, text) };
+    return new pulumi.ResourceHook(`${installation.resourceName} update`, async () => {
+      const { release, namespace } = installation;
       const kubeconfig = await valueOf(pulumi.output(this.kubeconfig));
       // Helm would start a release that an operation has stopped since this run's refresh.
       if (await this.ask((api) => foreignLease(api, release), undefined))
         await withApi(kubeconfig, (api) => awaitForeignLease(session, api, release));
-      if (one.chart === undefined) return;
-      const [{ values }, chart] = await Promise.all([valueOf(one.revision), valueOf(one.chart)]);
+      if (installation.chart === undefined) return;
+      const [{ values }, chart] = await Promise.all([
+        valueOf(installation.revision),
+        valueOf(installation.chart),
+      ]);
       const declared = { release, namespace, kubeconfig, values, chart };
-      await withApi(kubeconfig, (api) => prepareChart(session, api, declared, one.timeout));
+      await withApi(kubeconfig, (api) =>
+        prepareChart(session, api, declared, installation.timeout),
+      );
     });
   }
 
-  private errorHook(one: Installation): pulumi.ErrorHook {
-    const images = new SlowImages(one.namespace, one.timeout, (text) => progress(one, text));
+  private errorHook(installation: Installation): pulumi.ErrorHook {
+    const images = new SlowImages(installation.namespace, installation.timeout, (text) =>
+      progress(installation, text),
+    );
     let webhookDeadline: number | undefined;
-    return new pulumi.ErrorHook(one.resourceName, async ({ errors: [latest = ""] }) => {
+    return new pulumi.ErrorHook(installation.resourceName, async ({ errors: [latest = ""] }) => {
       if (
         isWebhookDown(latest) &&
         Date.now() < (webhookDeadline ??= Date.now() + webhookSeconds * 1000)
       ) {
-        progress(one, "waiting for a webhook that does not answer yet");
+        progress(installation, "waiting for a webhook that does not answer yet");
         return pause(intervalSeconds * 1000, true);
       }
       const isTimeout = /timed out|deadline/.test(latest);
       if (isTimeout && (await this.ask((api) => images.shouldRetry(getFrom(api)), false)))
         return true;
       if (isTimeout || /(pre|post)-(install|upgrade)/.test(latest))
-        await this.explain(one, isTimeout);
-      if (await this.ask((api) => readRecord(getFrom(api), one), undefined)) {
-        await this.ask((api) => freeUpgradeLease(api, one.release), undefined);
-        const advice = rollbackAdvice(one.release, one.upgrade);
+        await this.explain(installation, isTimeout);
+      if (await this.ask((api) => readRecord(getFrom(api), installation), undefined)) {
+        await this.ask((api) => freeUpgradeLease(api, installation.release), undefined);
+        const advice = rollbackAdvice(installation.release, installation.upgrade);
         await pulumi.log.error(
-          `the upgrade of ${one.release} has failed. ${advice}`,
-          subjectOf(one),
+          `the upgrade of ${installation.release} has failed. ${advice}`,
+          subjectOf(installation),
         );
       }
       return false;
@@ -210,26 +220,30 @@ export class Installations {
   }
 
   /** Helm's own error names no cause. */
-  private async explain(one: Installation, isTimeout: boolean): Promise<void> {
-    const { release, timeout } = one;
-    const present = await this.diagnoses(one);
+  private async explain(installation: Installation, isTimeout: boolean): Promise<void> {
+    const { release, timeout } = installation;
+    const present = await this.diagnoses(installation);
     const diagnoses = present.some(hasFailed)
       ? present
       : (this.lastDiagnoses.get(release) ?? present);
-    const newest = await this.ask((api) => newestRevision(getFrom(api), one), undefined);
+    const newest = await this.ask((api) => newestRevision(getFrom(api), installation), undefined);
     const advice = (newest && skippedHookAdvice(newest)) ?? [];
     const heading = isTimeout
       ? `${release} is not ready after ${timeout} s`
       : `a hook of ${release} has failed`;
     const lines = renderDiagnoses(heading, diagnoses).concat(advice);
-    await pulumi.log.error(lines.join("\n"), subjectOf(one));
+    await pulumi.log.error(lines.join("\n"), subjectOf(installation));
   }
 
-  private async diagnoses(one: Installation): Promise<Diagnosis[]> {
+  private async diagnoses(installation: Installation): Promise<Diagnosis[]> {
     const secrets = await valueOf(pulumi.all([...this.secrets]));
     return this.ask(async (api) => {
       const sources = { get: getFrom(api), text: (path: string) => api.text(path) };
-      return diagnosePods(sources, { ...one, secrets }, await latestPods(sources.get, one));
+      return diagnosePods(
+        sources,
+        { ...installation, secrets },
+        await latestPods(sources.get, installation),
+      );
     }, []);
   }
 
@@ -248,6 +262,6 @@ function valueOf<T>(output: pulumi.OutputInstance<T>): Promise<T> {
 /** Stands for the resource in a message. Given the resource itself, the SDK would hold all messages back until Helm has ended. */
 const subjectOf = ({ urn }: Installation) => ({ urn }) as pulumi.Resource;
 
-function progress(one: Installation, text: string): void {
-  void pulumi.log.info(text, subjectOf(one), undefined, true);
+function progress(installation: Installation, text: string): void {
+  void pulumi.log.info(text, subjectOf(installation), undefined, true);
 }

@@ -1,4 +1,4 @@
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { helmBinary } from "../charts/helm";

@@ -89,7 +89,7 @@ async function pullsIn(get: Get, namespace: string): Promise<Pull[]> {
       return [...containers].flatMap((container) => {
         const [began, ended, failed] = ["Pulling", "Pulled", "Failed"].map((reason) => {
           const time = own.find(
-            (one) => one.reason === reason && one.involvedObject.fieldPath === container,
+            (event) => event.reason === reason && event.involvedObject.fieldPath === container,
           )?.lastTimestamp;
           return time ? Date.parse(time) : undefined;
         });

@@ -1,4 +1,4 @@
-import { sameValue } from "../../../provider/grpc/detailed-diff";
+import { sameValue } from "#provider/grpc/detailed-diff";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
@@ -21,7 +21,7 @@ export async function startUndeclared(api: KubernetesApi, newest: StoredRelease)
     const place = (await resources.placeOf(object, namespace))!;
     const live = await api.request<Fields>({ method: "GET", path: place.path });
     if (live === undefined || !isLeftStopped(live, object)) continue;
-    const applied = await applyReleased(api, place.path, within(object, place), "try");
+    const applied = await applyReleased(api, place.path, within(object, place), { dryRun: true });
     if (
       !("object" in applied) ||
       !sameValue(at(live, "spec.template"), at(applied.object, "spec.template"))

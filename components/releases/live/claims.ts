@@ -1,5 +1,5 @@
-import type { Session } from "../../../provider/kind";
-import { pollUntil } from "../../../provider/poll";
+import type { Session } from "#provider/kind";
+import { pollUntil } from "#provider/poll";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import type { core, FromApi, Metadata } from "../../kubernetes/live/api/types";
 import { provisionerName } from "../../kubernetes/provisioner-name";
@@ -51,7 +51,8 @@ export async function deleteUsers(
   const pods = `/api/v1/namespaces/${namespace}/pods`;
   const users = (await itemsAt<MountingPod>(getFrom(api), pods)).filter(
     ({ spec }) =>
-      spec.nodeName && spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === claim),
+      spec.nodeName &&
+      spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === claim),
   );
   const bare = users.find(({ metadata }) => !metadata.ownerReferences?.length)?.metadata.name;
   if (bare !== undefined)

@@ -1,6 +1,6 @@
 import { parseAllDocuments } from "yaml";
-import { helmYaml } from "../../../inventory/helm-yaml";
-import { isMapping } from "../../../inventory/is-mapping";
+import { helmYaml } from "#inventory/helm-yaml";
+import { isMapping } from "#inventory/is-mapping";
 import { type Fields, fieldsOf, without } from "../../kubernetes/live/api/fields";
 
 /** An object as it was released, to be sent to the API. */

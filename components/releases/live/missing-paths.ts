@@ -1,9 +1,9 @@
 /** containerd would create a missing `path` as an empty folder, also where a file was meant. One that is only read must exist. */
 import { posix } from "node:path";
-import { suggest } from "../../../inventory/suggest";
-import type { Reader } from "../../../provider/kind";
-import { quote, shellScripts } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import { suggest } from "#inventory/suggest";
+import type { Reader } from "#provider/kind";
+import { quote, shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import type { ReadPaths } from "../data/host-folders";
 
 const REPORT = shellScripts(__dirname, "missing-paths.sh")("report_missing_paths");

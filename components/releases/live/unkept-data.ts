@@ -1,6 +1,6 @@
 /** No change of a release replaces a pod that has data outside its volumes. */
-import { replacingVariable } from "../../../inventory/replacement";
-import type { Reader } from "../../../provider/kind";
+import { replacingVariable } from "#inventory/replacement";
+import type { Reader } from "#provider/kind";
 import { describeRefusal, findUnkept, isPodOf } from "../../kubernetes/live/pods/unkept";
 import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
 

@@ -1,4 +1,4 @@
-import type { Script } from "../../../provider/kind";
+import type { Script } from "#provider/kind";
 import { mountCheck, parseUnmounted } from "../../volumes/live/mount-check";
 import { allowAdvice } from "../schema/allowances";
 import type { AwaitedFolder } from "../data/host-folders";
@@ -11,8 +11,8 @@ export function unmountedProbe(awaited: readonly AwaitedFolder[]): Script {
 /** @param stdout of that probe */
 export function unmountedProblems(awaited: readonly AwaitedFolder[], stdout = "") {
   return parseUnmounted(stdout).flatMap(({ mountPoint, folder }) => {
-    const users = awaited.filter((one) => one.folder === folder);
-    return [...new Map(users.map((one) => [one.release, one])).values()].map(
+    const users = awaited.filter((candidate) => candidate.folder === folder);
+    return [...new Map(users.map((folder) => [folder.release, folder])).values()].map(
       ({ release, host }) => ({
         subject: release,
         problem: `its pod waits for ${mountPoint} on ${host}, which holds ${folder} and is in /etc/fstab, but is not mounted`,

@@ -1,4 +1,4 @@
-import { sortedEntries } from "../../../inventory/sorted-entries";
+import { sortedEntries } from "#inventory/sorted-entries";
 import type { SharedFiles } from "../../shared-files";
 import { localFolder } from "../../volumes/live/local-disk";
 import {

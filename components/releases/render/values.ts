@@ -1,5 +1,5 @@
-import { isMapping } from "../../../inventory/is-mapping";
-import type { Architecture, Host } from "../../../inventory/site";
+import { isMapping } from "#inventory/is-mapping";
+import type { Architecture, Host } from "#inventory/site";
 import type { SharedFiles } from "../../shared-files";
 import type { Container } from "../containers/containers";
 

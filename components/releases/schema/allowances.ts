@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { oneOf } from "../../../inventory/schema/texts";
+import { oneOf } from "#inventory/schema/texts";
 
 const allowances = [
   "forced-stop",

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import type { ImageReference } from "../../../inventory/image-reference";
-import { text } from "../../../inventory/schema/texts";
-import { sortedEntries } from "../../../inventory/sorted-entries";
+import type { ImageReference } from "#inventory/image-reference";
+import { text } from "#inventory/schema/texts";
+import { sortedEntries } from "#inventory/sorted-entries";
 
 /** What a container's image is built from. */
 export interface Build {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { dnsLabel, oneOf, relativePath } from "../../../inventory/schema/texts";
+import { dnsLabel, oneOf, relativePath } from "#inventory/schema/texts";
 import { containerDefaults, containerFields, diskPath } from "./container";
 import { type Audience, audiences } from "./page";
 

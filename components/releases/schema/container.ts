@@ -1,13 +1,7 @@
 import { z } from "zod";
-import { parseImage } from "../../../inventory/image-reference";
-import { shown } from "../../../inventory/one-line";
-import {
-  absolutePath,
-  dnsLabel,
-  labelPattern,
-  mountPoint,
-  text,
-} from "../../../inventory/schema/texts";
+import { parseImage } from "#inventory/image-reference";
+import { shown } from "#inventory/one-line";
+import { absolutePath, dnsLabel, labelPattern, mountPoint, text } from "#inventory/schema/texts";
 import { longestStopSeconds } from "../../kubernetes/live/pods/stopping";
 import { localDirectory } from "../../volumes/live/local-disk";
 import { capability } from "../containers/capabilities";

@@ -1,5 +1,5 @@
-import { isMapping } from "../../../inventory/is-mapping";
-import { valueAt } from "../../../inventory/source";
+import { isMapping } from "#inventory/is-mapping";
+import { valueAt } from "#inventory/source";
 import { podOf } from "../containers/containers";
 import { type ContainerConfig, containerFields } from "./container";
 

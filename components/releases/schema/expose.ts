@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { stemOf } from "../../../inventory/address-range";
-import { shown } from "../../../inventory/one-line";
-import { oneOrList } from "../../../inventory/schema/one-or-list";
-import { dnsLabel, port, text, oneOf } from "../../../inventory/schema/texts";
+import { stemOf } from "#inventory/address-range";
+import { shown } from "#inventory/one-line";
+import { oneOrList } from "#inventory/schema/one-or-list";
+import { dnsLabel, port, text, oneOf } from "#inventory/schema/texts";
 
 const nodePort = z.int().min(30000).max(32767);
 

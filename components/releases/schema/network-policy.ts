@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { parseAddress } from "../../../inventory/network";
-import { dnsLabel, labelReason, network, text } from "../../../inventory/schema/texts";
+import { parseAddress } from "#inventory/network";
+import { dnsLabel, labelReason, network, text } from "#inventory/schema/texts";
 
 /** No release has a dot, a colon or a slash in its name. */
 export const isReleaseName = (destination: string): boolean => !/[.:/]/.test(destination);

@@ -1,4 +1,4 @@
-import { isMapping } from "../../../inventory/is-mapping";
+import { isMapping } from "#inventory/is-mapping";
 
 /**
  * Helm's values without the keys that are null inside a list. Pulumi's plugin panics on one when the list changes. Helm replaces a list

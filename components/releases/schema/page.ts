@@ -1,8 +1,8 @@
 import { z } from "zod";
-import type { Path } from "../../../inventory/fault";
-import { shown } from "../../../inventory/one-line";
-import { entriesAt, oneOrList } from "../../../inventory/schema/one-or-list";
-import { dnsLabel, oneOf, port, text } from "../../../inventory/schema/texts";
+import type { Path } from "#inventory/fault";
+import { shown } from "#inventory/one-line";
+import { entriesAt, oneOrList } from "#inventory/schema/one-or-list";
+import { dnsLabel, oneOf, port, text } from "#inventory/schema/texts";
 
 /** An ingress route of a release: a label below the site's web domain, and the Service behind it. */
 export interface Page {

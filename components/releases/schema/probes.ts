@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { shown } from "../../../inventory/one-line";
-import { text } from "../../../inventory/schema/texts";
+import { shown } from "#inventory/one-line";
+import { text } from "#inventory/schema/texts";
 import { numberOrText, secondsOf } from "./quantities";
 
 /** The timeout of a `healthcheck`, which is Docker's default. */

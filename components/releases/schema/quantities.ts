@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { shown } from "../../../inventory/one-line";
+import { shown } from "#inventory/one-line";
 
 /** A number, or a string that adds a suffix to one. */
 export function numberOrText(isValid: (value: string) => boolean, error: string) {

@@ -1,5 +1,5 @@
-import { shown } from "../../../inventory/one-line";
-import { text } from "../../../inventory/schema/texts";
+import { shown } from "#inventory/one-line";
+import { text } from "#inventory/schema/texts";
 import { numberOrText, sizeReason } from "./quantities";
 
 export const defaultMemoryLimit = "1Gi";

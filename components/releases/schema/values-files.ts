@@ -1,9 +1,9 @@
 import { isMap, isNode, LineCounter, parseAllDocuments } from "yaml";
-import type { Fault, Path } from "../../../inventory/fault";
-import { helmYaml } from "../../../inventory/helm-yaml";
-import { isMapping } from "../../../inventory/is-mapping";
-import { shown } from "../../../inventory/one-line";
-import { withSiteDomain } from "../../../inventory/site-domain";
+import type { Fault, Path } from "#inventory/fault";
+import { helmYaml } from "#inventory/helm-yaml";
+import { isMapping } from "#inventory/is-mapping";
+import { shown } from "#inventory/one-line";
+import { withSiteDomain } from "#inventory/site-domain";
 import {
   locate,
   type Position,
@@ -11,15 +11,18 @@ import {
   type Source,
   type SourceText,
   valueAt,
-} from "../../../inventory/source";
-import { firstYamlFault } from "../../../inventory/syntax-faults";
-import { TextFileError } from "../../../inventory/text-file";
-import { allAliases } from "../../../inventory/yaml-limits";
+} from "#inventory/source";
+import { firstYamlFault } from "#inventory/syntax-faults";
+import { TextFileError } from "#inventory/text-file";
+import { allAliases } from "#inventory/yaml-limits";
 
 /** Like Helm with several `--values`: mappings are merged, and anything else is replaced. */
 export function mergedValues(under: unknown, over: unknown): unknown {
   if (!isMapping(under) || !isMapping(over)) return over;
-  const entries = Object.entries(over).map(([key, one]) => [key, mergedValues(under[key], one)]);
+  const entries = Object.entries(over).map(([key, value]) => [
+    key,
+    mergedValues(under[key], value),
+  ]);
   return { ...under, ...Object.fromEntries(entries) };
 }
 

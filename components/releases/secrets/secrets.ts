@@ -1,5 +1,5 @@
 import { createHmac } from "node:crypto";
-import { isMapping } from "../../../inventory/is-mapping";
+import { isMapping } from "#inventory/is-mapping";
 import type { Release } from "../schema";
 
 /** The stack's setting from which all generated secrets are derived. */

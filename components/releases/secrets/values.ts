@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { isMapping } from "../../../inventory/is-mapping";
-import type { Site } from "../../../inventory/site";
-import { suggest } from "../../../inventory/suggest";
+import { isMapping } from "#inventory/is-mapping";
+import type { Site } from "#inventory/site";
+import { suggest } from "#inventory/suggest";
 import type { ComponentFault } from "../../refuse";
 import { passwordSetting } from "../../registries/schema";
 import { lastingSecretAdvice, type Secrets } from "../../secrets";
@@ -88,7 +88,7 @@ export function valuesWithSecrets(
 ): Record<string, unknown> {
   const namedIn = (value: unknown) => {
     const entries = mentionsIn(value).map(
-      (one) => [one, secretValues.get(fullName(secretsOf ?? name, one))!] as const,
+      (secret) => [secret, secretValues.get(fullName(secretsOf ?? name, secret))!] as const,
     );
     return entries.length === 0 ? undefined : pulumi.all(Object.fromEntries(entries));
   };
@@ -111,7 +111,7 @@ export function secretsOfRelease(
   { name, values }: ReleasePlan,
   secretValues: ReadonlyMap<string, pulumi.Output<string>>,
 ): pulumi.Output<string>[] {
-  const mentioned = mentionsIn(values).map((one) => fullName(name, one));
+  const mentioned = mentionsIn(values).map((secret) => fullName(name, secret));
   return [...secretValues]
     .filter(([full]) => full.startsWith(`${name}.`) || mentioned.includes(full))
     .map(([, value]) => value);

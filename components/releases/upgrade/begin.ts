@@ -1,5 +1,5 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Session } from "../../../provider/kind";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
 import { versionLines } from "../../backups/live/archive-comment";
 import { borgEnvironment } from "../../backups/live/borg";
 import { releaseSettingsPath } from "../../backups/live/places";

@@ -1,4 +1,4 @@
-import { parseImage } from "../../../inventory/image-reference";
+import { parseImage } from "#inventory/image-reference";
 import { fieldsOf, without } from "../../kubernetes/live/api/fields";
 import type { Values } from "../render/values";
 import { withSecrets } from "../secrets/secrets";
@@ -50,8 +50,8 @@ export function describeChanges(
   return changes;
 }
 
-const differ = (one: unknown, other: unknown) =>
-  differingKeys(leavesOf(one, ""), leavesOf(other, "")).length > 0;
+const differ = (left: unknown, right: unknown) =>
+  differingKeys(leavesOf(left, ""), leavesOf(right, "")).length > 0;
 
 const verb = (word: string, subjects: readonly string[]) =>
   subjects.length === 1 ? `${word}s` : word;
@@ -84,7 +84,9 @@ function memberChanges(olds: Values, news: Values): string[] {
   const added = only(news, olds);
   const removed = only(olds, news).map(({ name, image }) => {
     const repository = parseImage(image)?.repository;
-    const at = added.findIndex((one) => parseImage(one.image)?.repository === repository);
+    const at = added.findIndex(
+      (container) => parseImage(container.image)?.repository === repository,
+    );
     if (at < 0) return `${name} is removed`;
     const [next] = added.splice(at, 1);
     const version = next!.image === image ? "" : ` (${describeImages(image, next!.image)})`;
@@ -113,7 +115,9 @@ function inventoryFields(values: Values): Map<string, Values> {
       const shared = name === pod ? fieldsOf(podsIn(values)[pod]) : {};
       const security = fieldsOf(fields["securityContext"]);
       const readiness = fieldsOf(fields["readinessProbe"]);
-      const mounts = ((fields["volumeMounts"] ?? []) as Values[]).filter((one) => !one["subPath"]);
+      const mounts = ((fields["volumeMounts"] ?? []) as Values[]).filter(
+        (mount) => !mount["subPath"],
+      );
       const isTmpfs = (mount: Values) => String(mount["name"]).startsWith("tmpfs-");
       const its = {
         entrypoint: fields["command"],
@@ -121,7 +125,7 @@ function inventoryFields(values: Values): Map<string, Values> {
         environment: [fields["environment"], texts[`${name}-environment`]],
         files: texts[`${name}-files`],
         ports: fields["ports"],
-        volumes: mounts.filter((one) => !isTmpfs(one)),
+        volumes: mounts.filter((mount) => !isTmpfs(mount)),
         tmpfs: mounts.filter(isTmpfs),
         memory: fields["memory"],
         memoryRequest: fields["memoryRequest"],
@@ -181,7 +185,7 @@ function templateOf(values: Values, pod: string): unknown {
       .map(([key, text]) => `${key}=${withSecrets(String(text), secrets)}`)
       .sort(),
   );
-  const members = containersIn(values).filter((one) => one.pod === pod);
+  const members = containersIn(values).filter((container) => container.pod === pod);
   const containers = members.map(({ name, fields }) => [name, without(fields, "ports")]);
   return [without(its, "replicas", "stopsFirst", "programs"), containers, texts];
 }

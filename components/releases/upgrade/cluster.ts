@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Session } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import type { Get } from "../../kubernetes/live/api/helm-records";
 import { readyControlPlane } from "../../kubernetes/live/membership/members";
 import { nodeConstants } from "../../kubernetes/live/shell";

@@ -1,5 +1,5 @@
-import { isOlder } from "../../../artifacts/newer";
-import { parseImage } from "../../../inventory/image-reference";
+import { isOlder } from "#artifacts/newer";
+import { parseImage } from "#inventory/image-reference";
 import { isBuiltImage } from "../schema/build";
 import { describeVersions, differingKeys, type Versions } from "./versions";
 

@@ -1,5 +1,5 @@
 /** The check of the web apps after an installation, or an edit that is no upgrade. */
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import type { Named } from "../../lifecycle/steps";
 import { latestPods } from "../diagnosis/diagnose";
 import { lastLogLines } from "../diagnosis/logs";

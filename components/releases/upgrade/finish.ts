@@ -1,4 +1,4 @@
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import { inheritedHolder } from "../../lifecycle/lease";
 import type { Named } from "../../lifecycle/steps";
 import { latestPods } from "../diagnosis/diagnose";

@@ -1,5 +1,5 @@
-import { parseImage, registryOf, taggedImage } from "../../../inventory/image-reference";
-import type { Session } from "../../../provider/kind";
+import { parseImage, registryOf, taggedImage } from "#inventory/image-reference";
+import type { Session } from "#provider/kind";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
 import { unlimitedSeconds } from "../../lifecycle/watchdog";
 import type { Values } from "../render/values";
@@ -63,8 +63,8 @@ export async function pullImages(
         { timeoutSeconds: unlimitedSeconds, onProgress },
       ),
     );
-    const errors = (await Promise.allSettled(pulls)).flatMap((one) =>
-      one.status === "rejected" ? (one.reason as Error) : [],
+    const errors = (await Promise.allSettled(pulls)).flatMap((result) =>
+      result.status === "rejected" ? (result.reason as Error) : [],
     );
     const isEnough = errors.length < hosts.length && Object.values(upcoming.known).includes(image);
     if (errors[0] === undefined || isEnough) continue;

@@ -1,5 +1,5 @@
-import { command } from "../../../inventory/suggest";
-import type { HostAccess } from "../../../provider/access";
+import { command } from "#inventory/suggest";
+import type { HostAccess } from "#provider/access";
 import type { UnkeptSearch } from "../../kubernetes/live/pods/unkept";
 import type { ReadPaths } from "../data/host-folders";
 

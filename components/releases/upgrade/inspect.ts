@@ -1,5 +1,5 @@
-import { command } from "../../../inventory/suggest";
-import type { Inspection } from "../../../provider/kind";
+import { command } from "#inventory/suggest";
+import type { Inspection } from "#provider/kind";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../lifecycle/steps";
 import { allowAdvice } from "../schema/allowances";
@@ -55,7 +55,7 @@ export function inspect(
     isBackedUp,
   );
   const converted = postgres.conversions
-    .filter((one) => one.from.folder !== one.to.folder)
+    .filter((conversion) => conversion.from.folder !== conversion.to.folder)
     .map(({ to }) => to.container);
   // A rollback corrects the inventory after its preview.
   const refusals = inheritedHolder(release) === undefined ? postgres.refusals : [];

@@ -1,5 +1,5 @@
-import { type Host, isTainted, type Site, withRole } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
+import { type Host, isTainted, type Site, withRole } from "#inventory/site";
+import { accessOf } from "#provider/access";
 import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
 import { isSystemPath, isWithRelease } from "../../volumes/backup-modes";
 import { isPath, isWritten, volumesOf } from "../../volumes/model";
@@ -26,7 +26,7 @@ export function planUpgrade(
   stack: string,
   backupHost: Host | undefined,
 ): UpgradePlan {
-  const release = site.releases.find((one) => one.name === name);
+  const release = site.releases.find((release) => release.name === name);
   const isListed = site.backups?.releases?.some((backup) => backup.name === name) ?? false;
   const savedPaths = volumesOf(site, { name })
     .filter((volume) => isPath(volume) && isWithRelease(volume.coverage))

@@ -1,4 +1,4 @@
-import type { Live, Reader } from "../../../provider/kind";
+import type { Live, Reader } from "#provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { isLasting } from "../charts/containers";
 import { skippedHookAdvice } from "../charts/hooks";
@@ -42,7 +42,7 @@ function movesPgdata({ config = {} }: StoredRelease, { upgrade }: ReleaseObjects
   const installed = databasesIn(config);
   return (upgrade.databases ?? []).some(
     ({ container, pgdata }) =>
-      pgdata !== (installed.find((one) => one.container === container)?.folder ?? false),
+      pgdata !== (installed.find((database) => database.container === container)?.folder ?? false),
   );
 }
 

@@ -1,4 +1,4 @@
-import { command } from "../../../inventory/suggest";
+import { command } from "#inventory/suggest";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Metadata } from "../../kubernetes/live/api/types";
 import type { Named } from "../../lifecycle/steps";
@@ -108,7 +108,9 @@ export async function progressOf(get: Get, named: Named): Promise<Progress> {
     .map(({ image }) => image)
     .sort()
     .join(" ");
-  const isHeld = own.some((one) => isStopped(one) && heldAnnotation in one.metadata.annotations!);
+  const isHeld = own.some(
+    (workload) => isStopped(workload) && heldAnnotation in workload.metadata.annotations!,
+  );
   const staysStopped =
     own.every(isStopped) &&
     own.some(({ metadata }) => metadata.annotations![heldAnnotation]?.endsWith("command"));

@@ -1,6 +1,6 @@
-import { parseImage } from "../../../inventory/image-reference";
-import { isMapping } from "../../../inventory/is-mapping";
-import { sortedEntries } from "../../../inventory/sorted-entries";
+import { parseImage } from "#inventory/image-reference";
+import { isMapping } from "#inventory/is-mapping";
+import { sortedEntries } from "#inventory/sorted-entries";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
 import type { Values } from "../render/values";
 
@@ -64,19 +64,19 @@ export function containersIn(values: Values): { name: string; pod: string; field
 export function leavesOf(value: unknown, path: string): Record<string, unknown> {
   if (value === null || value === undefined) return {};
   if (!Array.isArray(value) && !isMapping(value)) return { [path]: value };
-  const inner = Object.entries(value).map(([key, one]) => leavesOf(one, `${path}.${key}`));
+  const inner = Object.entries(value).map(([key, inner]) => leavesOf(inner, `${path}.${key}`));
   return Object.assign({}, ...inner) as Record<string, unknown>;
 }
 
 /** The keys at which two flat records differ, in order. */
-export function differingKeys(one: Readonly<Values>, other: Readonly<Values>): string[] {
-  return Object.keys({ ...one, ...other })
-    .filter((key) => one[key] !== other[key])
+export function differingKeys(left: Readonly<Values>, right: Readonly<Values>): string[] {
+  return Object.keys({ ...left, ...right })
+    .filter((key) => left[key] !== right[key])
     .sort();
 }
 
-export const sameVersions = (one: Versions, other: Versions) =>
-  differingKeys(one, other).length === 0;
+export const sameVersions = (left: Versions, right: Versions) =>
+  differingKeys(left, right).length === 0;
 
 /** "db 11.8 -> 12.1" for each version that differs. A container that only one side has is left out. */
 export function describeVersions(from: Versions, to: Versions): string[] {

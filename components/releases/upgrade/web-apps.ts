@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Reader, Session } from "../../../provider/kind";
-import { pollUntil } from "../../../provider/poll";
-import { bracketed } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Session } from "#provider/kind";
+import { pollUntil } from "#provider/poll";
+import { bracketed } from "#provider/text";
 import type { Get } from "../../kubernetes/live/api/helm-records";
 import { itemsAt, upgradeScript } from "./cluster";
 import type { UpgradePlan, WebAppBackend } from "./inputs";

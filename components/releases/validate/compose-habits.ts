@@ -1,6 +1,6 @@
-import type { Finding, Path } from "../../../inventory/fault";
-import { probeCommandOf } from "../../../inventory/foreign-fields";
-import { onOneLine } from "../../../inventory/one-line";
+import type { Finding, Path } from "#inventory/fault";
+import { probeCommandOf } from "#inventory/foreign-fields";
+import { onOneLine } from "#inventory/one-line";
 import type { DraftContainer } from "./drafts";
 
 /** Warnings of what is valid, but means something else than in a Compose file. */

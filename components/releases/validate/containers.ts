@@ -1,7 +1,7 @@
-import type { Draft } from "../../../inventory/draft";
-import { type Finding, pathText } from "../../../inventory/fault";
-import { labelReason } from "../../../inventory/schema/texts";
-import { didYouMean } from "../../../inventory/suggest";
+import type { Draft } from "#inventory/draft";
+import { type Finding, pathText } from "#inventory/fault";
+import { labelReason } from "#inventory/schema/texts";
+import { didYouMean } from "#inventory/suggest";
 import { hostNetwork, isWithin } from "../containers/containers";
 import { chartFields } from "../schema/chart";
 import { containerFields } from "../schema/container";

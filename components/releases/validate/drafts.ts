@@ -1,5 +1,5 @@
-import type { Draft } from "../../../inventory/draft";
-import type { Finding, Path } from "../../../inventory/fault";
+import type { Draft } from "#inventory/draft";
+import type { Finding, Path } from "#inventory/fault";
 import { namespaceOf } from "../schema";
 
 export type DraftRelease = NonNullable<NonNullable<Draft["inventory"]["releases"]>[string]>;

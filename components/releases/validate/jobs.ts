@@ -1,5 +1,5 @@
-import type { Draft } from "../../../inventory/draft";
-import type { Finding } from "../../../inventory/fault";
+import type { Draft } from "#inventory/draft";
+import type { Finding } from "#inventory/fault";
 import { type DraftContainer, found } from "./drafts";
 import { isGuest, podMembers, strayFindings } from "./pods";
 

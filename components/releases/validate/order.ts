@@ -1,6 +1,6 @@
-import type { Draft } from "../../../inventory/draft";
-import type { Finding } from "../../../inventory/fault";
-import { didYouMean } from "../../../inventory/suggest";
+import type { Draft } from "#inventory/draft";
+import type { Finding } from "#inventory/fault";
+import { didYouMean } from "#inventory/suggest";
 
 /** Each `after` names other releases, and they form no cycle. A cycle is reported once, at the entry that closes it. */
 export function orderFindings({ inventory, isRefused }: Draft): Finding[] {
@@ -12,7 +12,7 @@ export function orderFindings({ inventory, isRefused }: Draft): Finding[] {
     if (other === name) return "is this release itself; remove it";
     if (!accepted.has(other)) {
       if (isRefused(["releases", other])) return undefined;
-      const others = names.filter((one) => one !== name);
+      const others = names.filter((other) => other !== name);
       return `${other} is not a release; ${others.length === 0 ? "remove it" : didYouMean(other, others)}`;
     }
     const back = chain(accepted, other, name);

@@ -1,6 +1,6 @@
-import type { Draft } from "../../../inventory/draft";
-import type { Finding } from "../../../inventory/fault";
-import { didYouMean } from "../../../inventory/suggest";
+import type { Draft } from "#inventory/draft";
+import type { Finding } from "#inventory/fault";
+import { didYouMean } from "#inventory/suggest";
 import { type DraftContainer, type DraftRelease, endsBecause, found } from "./drafts";
 import { draftPages } from "../schema/page";
 
@@ -13,14 +13,14 @@ export function pageFindings(
   release: DraftRelease,
   all: readonly DraftContainer[],
 ): Finding[] {
-  const own = all.filter((it) => it.release === name);
-  const names = own.filter(({ config }) => !endsBecause(config)).map((it) => it.name);
+  const own = all.filter((container) => container.release === name);
+  const names = own.filter(({ config }) => !endsBecause(config)).map((container) => container.name);
   return draftPages(name, release).flatMap(({ service, at }) => {
     const path = [...at, "service"];
     if (isRefused(at) || isRefused(path)) return [];
     if (release.chart !== undefined) return found(path, service === undefined && missing("wiki"));
     const meant = service ?? name;
-    const ending = endsBecause(own.find((it) => it.name === meant)?.config);
+    const ending = endsBecause(own.find((container) => container.name === meant)?.config);
     if (names.length === 0 && ending) return found(at, `${meant} ${ending}; remove this`);
     if (
       names.length === 0 ||

@@ -1,6 +1,6 @@
-import type { Draft } from "../../../inventory/draft";
-import type { Finding } from "../../../inventory/fault";
-import { didYouMean } from "../../../inventory/suggest";
+import type { Draft } from "#inventory/draft";
+import type { Finding } from "#inventory/fault";
+import { didYouMean } from "#inventory/suggest";
 import { isNamespacedSysctl } from "../schema/container";
 import { hostNetwork, podOf } from "../containers/containers";
 import { type DraftContainer, found } from "./drafts";

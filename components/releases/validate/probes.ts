@@ -1,6 +1,6 @@
-import type { Draft } from "../../../inventory/draft";
-import type { Finding } from "../../../inventory/fault";
-import { isMapping } from "../../../inventory/is-mapping";
+import type { Draft } from "#inventory/draft";
+import type { Finding } from "#inventory/fault";
+import { isMapping } from "#inventory/is-mapping";
 import { portsOf } from "../containers/containers";
 import { draftPages } from "../schema/page";
 import { type DraftContainer, endsBecause, found } from "./drafts";

@@ -1,9 +1,9 @@
-import type { Draft } from "../../../inventory/draft";
-import type { Finding, Path } from "../../../inventory/fault";
-import { isMapping } from "../../../inventory/is-mapping";
-import { shown } from "../../../inventory/one-line";
-import { ownValue } from "../../../inventory/source";
-import { suggest } from "../../../inventory/suggest";
+import type { Draft } from "#inventory/draft";
+import type { Finding, Path } from "#inventory/fault";
+import { isMapping } from "#inventory/is-mapping";
+import { shown } from "#inventory/one-line";
+import { ownValue } from "#inventory/source";
+import { suggest } from "#inventory/suggest";
 import { type DraftContainer, found } from "./drafts";
 import { fullName, mentionsIn, pullSecretOf, secretsRelease, stringsIn } from "../secrets/secrets";
 

@@ -1,7 +1,7 @@
-import type { Draft } from "../../../inventory/draft";
-import { type Finding, type Path, pathText } from "../../../inventory/fault";
-import { absolutePath } from "../../../inventory/schema/texts";
-import { didYouMean } from "../../../inventory/suggest";
+import type { Draft } from "#inventory/draft";
+import { type Finding, type Path, pathText } from "#inventory/fault";
+import { absolutePath } from "#inventory/schema/texts";
+import { didYouMean } from "#inventory/suggest";
 import { type DraftContainer, found } from "./drafts";
 import { claimName, isWithin } from "../containers/containers";
 import { podMembers } from "./pods";
@@ -114,7 +114,7 @@ function clash(claim: Claim, other: Claim): Finding[] {
   const meant = claim.named && other.named;
   if (meant && container.release === other.container.release) return disagreements(claim, other);
   // Such as the default name from before its mount path changed, which containers of the same name have in common.
-  const isOwn = [claim, other].every((one) => name.startsWith(`${one.container.name}-`));
+  const isOwn = [claim, other].every((claim) => name.startsWith(`${claim.container.name}-`));
   if (meant && !isOwn)
     return found(
       [...path, "name"],
@@ -130,7 +130,7 @@ function clash(claim: Claim, other: Claim): Finding[] {
 /** Between two mounts of one volume. */
 function disagreements({ name, path, size, local, disk, placed }: Claim, other: Claim): Finding[] {
   const there = pathText(other.container.path);
-  const [host, otherHost] = [placed, other.placed].map((one) => one?.config.host);
+  const [host, otherHost] = [placed, other.placed].map((container) => container?.config.host);
   return [
     ...found(
       [...path, "size"],
@@ -167,18 +167,18 @@ function placeFindings({ path, config }: DraftContainer): Finding[] {
   );
   const size = Math.ceil(Buffer.byteLength(Object.values(files).join("")) / 1024);
   return [
-    ...places.flatMap((one) => {
-      const at = [...path, one.field, one.place];
-      if (!absolutePath.safeParse(one.place).success || one.place.includes(":"))
+    ...places.flatMap((place) => {
+      const at = [...path, place.field, place.place];
+      if (!absolutePath.safeParse(place.place).success || place.place.includes(":"))
         return found(
           at,
           "is not a plain absolute path; rename it to the mount path in the container, like /data",
         );
-      if (one.field === "tmpfs")
-        return found(at, one.place in volumes && "is one of the `volumes` too; remove this");
+      if (place.field === "tmpfs")
+        return found(at, place.place in volumes && "is one of the `volumes` too; remove this");
       const covers =
-        one.field === "files" &&
-        places.some((other) => other !== one && isWithin(other.place, one.place));
+        place.field === "files" &&
+        places.some((other) => other !== place && isWithin(other.place, place.place));
       return found(
         at,
         covers &&

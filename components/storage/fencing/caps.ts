@@ -3,7 +3,8 @@ import { BlockList, isIPv6 } from "node:net";
 
 type Caps = Readonly<Record<string, string>>;
 
-const networksIn = (text = "") => [...text.matchAll(/ network ([^,]+)/g)].map(([, one]) => one!);
+const networksIn = (text = "") =>
+  [...text.matchAll(/ network ([^,]+)/g)].map(([, network]) => network!);
 
 const mapped = (caps: Caps, change: (text: string, daemon: string) => string): Caps =>
   Object.fromEntries(Object.entries(caps).map(([daemon, text]) => [daemon, change(text, daemon)]));
@@ -22,7 +23,7 @@ export const withFencesOf = (live: Caps, declared: Caps): Caps =>
 /** @param address of a host, in the mesh */
 export function isBlocked(live: Caps | undefined, address: string): boolean {
   const family = isIPv6(address) ? "ipv6" : "ipv4";
-  const networks = networksIn(live?.["mds"]).map((one) => one.split("/"));
+  const networks = networksIn(live?.["mds"]).map((network) => network.split("/"));
   const allowed = new BlockList();
   for (const [first, bits] of networks) allowed.addSubnet(first!, Number(bits), family);
   return networks.length > 0 && !allowed.check(address, family);

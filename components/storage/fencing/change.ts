@@ -1,5 +1,5 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Session } from "../../../provider/kind";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
 import { readyControlPlane } from "../../kubernetes/live/membership/members";
 import type { Members } from "../live/read-cluster";
 import { fencingCommand, fencingFolder } from "./places";

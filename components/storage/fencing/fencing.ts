@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { Site } from "../../../inventory/site";
-import { Service, startedWith } from "../../../provider/kinds/service/resource";
+import type { Site } from "#inventory/site";
+import { Service, startedWith } from "#provider/kinds/service/resource";
 import type { ManagedHost } from "../../host/managed-host";
 import { FencedNode } from "../kinds/fenced-node/resource";
 import { fenceAccessOf, fencingHosts } from "./plan";

@@ -1,5 +1,5 @@
-import { type Host, isNode, type Site, withRole } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
+import { type Host, isNode, type Site, withRole } from "#inventory/site";
+import { accessOf } from "#provider/access";
 import { planStorage } from "../plan";
 import type { FenceAccess } from "./change";
 

@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { apiPort } from "../../../inventory/api-port";
-import type { Host, Site } from "../../../inventory/site";
-import { shellFile } from "../../../provider/shell-file";
+import { apiPort } from "#inventory/api-port";
+import type { Host, Site } from "#inventory/site";
+import { shellFile } from "#provider/shell-file";
 import { clientPaths } from "../live/client-files";
 import { fencingClient, fencingCommand, fencingFolder, patchLock, pauseFile } from "./places";
 

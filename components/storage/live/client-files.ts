@@ -1,4 +1,4 @@
-import { bracketed } from "../../../provider/text";
+import { bracketed } from "#provider/text";
 import type { CephCommand } from "./commands";
 
 /** A client's ceph.conf: which cluster, and where. @param monitors their addresses in the mesh */

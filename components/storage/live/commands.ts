@@ -1,4 +1,4 @@
-import type { RunOptions, Session } from "../../../provider/kind";
+import type { RunOptions, Session } from "#provider/kind";
 import {
   clearClusterCache,
   type ClusterView,

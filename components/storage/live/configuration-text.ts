@@ -24,7 +24,7 @@ export function monitorsIn(entries: ReturnType<typeof configurationEntries>): st
 function addresses(list: string): string[] {
   return list
     .split(/[\s,]+/)
-    .filter((one) => one !== "")
-    .map((one) => one.replace(/^\[?(v1|v2|any):/, "").replace(/\/.*/, ""))
-    .map((one) => /^\[(.*?)\]/.exec(one)?.[1] ?? /^([^:]*):\d+\]?$/.exec(one)?.[1] ?? one);
+    .filter((entry) => entry !== "")
+    .map((entry) => entry.replace(/^\[?(v1|v2|any):/, "").replace(/\/.*/, ""))
+    .map((entry) => /^\[(.*?)\]/.exec(entry)?.[1] ?? /^([^:]*):\d+\]?$/.exec(entry)?.[1] ?? entry);
 }

@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../provider/access";
-import { sameValue } from "../../../provider/grpc/detailed-diff";
-import type { Session } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import { sameValue } from "#provider/grpc/detailed-diff";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { grantCommand } from "./client-files";
 import { ceph } from "./commands";
 import type { ClusterFacts } from "./facts";

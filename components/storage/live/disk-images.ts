@@ -1,6 +1,6 @@
-import type { Reader, Script, Session } from "../../../provider/kind";
-import { shellFile, shellScripts } from "../../../provider/shell-file";
-import { SilentError } from "../../../provider/silence";
+import type { Reader, Script, Session } from "#provider/kind";
+import { shellFile, shellScripts } from "#provider/shell-file";
+import { SilentError } from "#provider/silence";
 import { answering } from "./commands";
 import { diskPool } from "./disk-names";
 import { readCluster, type Members } from "./read-cluster";

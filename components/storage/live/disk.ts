@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Reader } from "../../../provider/kind";
-import { quote, shellFile } from "../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { quote, shellFile } from "#provider/shell-file";
 
 /** Shell text that prints what is on the disk at $disk, as JSON. */
 export const READ_DISK = `export disk; python3 -S -c ${quote(shellFile(__dirname, "disk.py"))}`;

@@ -1,4 +1,4 @@
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import { until } from "./commands";
 import type { ClusterFacts, OsdFacts } from "./facts";
 import type { Members } from "./read-cluster";

@@ -1,4 +1,4 @@
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import { lostRedundancyOf, waitingFor } from "./health";
 import type { Members } from "./read-cluster";
 import { untilCopied } from "./space";

@@ -1,4 +1,4 @@
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import { ceph, type CephCommand } from "./commands";
 import type { ClusterFacts } from "./facts";
 import type { Members } from "./read-cluster";

@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Reader } from "../../../provider/kind";
-import { firstThenOthers, SilentError } from "../../../provider/silence";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { firstThenOthers, SilentError } from "#provider/silence";
 import type { ClusterFacts } from "./facts";
 import { parseFacts } from "./parse-facts";
 import { READ } from "./session";
@@ -85,10 +85,10 @@ async function queryMembers(reader: Reader, members: Members): Promise<ClusterVi
   const results = await firstThenOthers(
     members,
     (via) => queryMember(reader, via),
-    (one) => "facts" in one,
+    (series) => "facts" in series,
   );
-  const failed = results.find((one) => "failure" in one);
-  const seen = results.find((one) => "facts" in one);
+  const failed = results.find((series) => "failure" in series);
+  const seen = results.find((series) => "facts" in series);
   if (seen === undefined && failed !== undefined) throw failed.failure;
   return seen;
 }

@@ -3,7 +3,7 @@
  * would purge its OSDs at once, and each change of the monitor map restarts the others.
  * @see `remove_host` in Ceph's mgr/cephadm/module.py
  */
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import { DAY_SECONDS } from "../../units";
 import { answering, ceph, type CephCommand } from "./commands";
 import type { ClusterFacts, OsdFacts } from "./facts";

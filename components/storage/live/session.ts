@@ -1,4 +1,4 @@
-import { quote, shellFile } from "../../../provider/shell-file";
+import { quote, shellFile } from "#provider/shell-file";
 
 /** Exists from the start of a bootstrap to its end, with the cluster's fsid, on the host where Ceph is bootstrapped. */
 export const bootstrapRecord = "/var/lib/croft/ceph/bootstrapping";

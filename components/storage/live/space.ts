@@ -1,4 +1,4 @@
-import type { Session } from "../../../provider/kind";
+import type { Session } from "#provider/kind";
 import { size } from "../../units";
 import { until } from "./commands";
 import type { ClusterFacts } from "./facts";

@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Reader } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 
 /** Daemons of which at least one has to run. */
 export interface Needed {

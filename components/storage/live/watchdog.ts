@@ -1,4 +1,4 @@
-import { quote, shellScripts } from "../../../provider/shell-file";
+import { quote, shellScripts } from "#provider/shell-file";
 import { nodeConstants } from "../../kubernetes/live/shell";
 import { mountUnit } from "./client-files";
 

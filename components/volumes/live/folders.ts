@@ -1,9 +1,9 @@
-import type { HostAccess } from "../../../provider/access";
-import type { Reader, Script } from "../../../provider/kind";
-import { shellScripts } from "../../../provider/shell-file";
-import { firstThenOthers } from "../../../provider/silence";
-import { timedOut } from "../../../provider/ssh/errors";
-import { rows, words } from "../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Script } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
+import { timedOut } from "#provider/ssh/errors";
+import { rows, words } from "#provider/text";
 import { leastFreeGibibytes } from "../../kubernetes/render-kubeadm";
 import { diskDirectoryName, disksFile, localDirectory } from "./local-disk";
 
@@ -63,7 +63,7 @@ export function parseFolders(fact: string | undefined): Map<string, Folder> {
     rows(fact)
       .map(words)
       .map(([claim = "", content, ...marks]) => {
-        const disk = marks.find((one) => one.startsWith("/"));
+        const disk = marks.find((mark) => mark.startsWith("/"));
         const folder: Folder = {
           content: content as Folder["content"],
           restored: marks.includes("restored"),

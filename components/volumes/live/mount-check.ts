@@ -1,9 +1,9 @@
 import { join } from "node:path";
-import { packageRoot } from "../../../inventory/project";
-import type { HostAccess } from "../../../provider/access";
-import type { Reader, Script } from "../../../provider/kind";
-import { shellFile } from "../../../provider/shell-file";
-import { rows } from "../../../provider/text";
+import { packageRoot } from "#inventory/project";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Script } from "#provider/kind";
+import { shellFile } from "#provider/shell-file";
+import { rows } from "#provider/text";
 
 /** The pods' own script, so that Croft reports exactly what they wait for. A path has no line break. */
 const text = `set -f; IFS='\n'; set -- $folders; unset IFS

@@ -1,4 +1,4 @@
-import { type Host, isNode, type Site } from "../../../inventory/site";
+import { type Host, isNode, type Site } from "#inventory/site";
 import { type SharedFiles, sharedFilesOf } from "../../shared-files";
 import { isClaim, isPath, isWritten, siteVolumes } from "../model";
 import { sharedFilesAt } from "../places";
@@ -26,7 +26,7 @@ const isNamed = ({ backups }: Site, path: string) =>
 export function pathsOn(site: Site, host: Host): string[] {
   const paths = siteVolumes(site)
     .filter(isPath)
-    .filter((one) => isWritten(one) || isNamed(site, one.name))
+    .filter((volume) => isWritten(volume) || isNamed(site, volume.name))
     .filter(({ name, location }) => {
       const shared = sharedFilesAt(site, name);
       return shared ? hostsMeasuring(site, shared).includes(host) : location === host.name;

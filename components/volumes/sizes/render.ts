@@ -1,5 +1,5 @@
-import type { Host, Site } from "../../../inventory/site";
-import { quote, shellScripts } from "../../../provider/shell-file";
+import type { Host, Site } from "#inventory/site";
+import { quote, shellScripts } from "#provider/shell-file";
 import { nodeConstants } from "../../kubernetes/live/shell";
 import { localDirectory } from "../live/local-disk";
 import { localVolumes } from "../local";
@@ -50,7 +50,9 @@ WantedBy=timers.target
 export function renderSizesScript(site: Site, host: Host): string {
   const sizes = declaredSizes(site);
   // Only the alert needs these, since the local volume of a container has no claim in the cluster.
-  const local = site.monitoring ? localVolumes(site).filter((one) => one.host === host.name) : [];
+  const local = site.monitoring
+    ? localVolumes(site).filter((volume) => volume.host === host.name)
+    : [];
   const ofCharts = site.monitoring ? localVolumes(site).filter(({ release }) => release.chart) : [];
   const vars = {
     host: host.name,
@@ -60,7 +62,7 @@ export function renderSizesScript(site: Site, host: Host): string {
     local_sizes: local
       .flatMap(({ claim }) => (sizes.has(claim) ? `${claim} ${sizes.get(claim)}` : []))
       .join("\n"),
-    chart_locations: [...new Set(ofCharts.map((one) => `local:${one.host}`))].join(" "),
+    chart_locations: [...new Set(ofCharts.map((volume) => `local:${volume.host}`))].join(" "),
   };
   return [...Object.entries(vars).map(([name, value]) => `${name}=${quote(value)}`), script].join(
     "\n",

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
-import { Service } from "../../../provider/kinds/service/resource";
-import { sha256 } from "../../../provider/text";
+import { Service } from "#provider/kinds/service/resource";
+import { sha256 } from "#provider/text";
 import type { ManagedHost } from "../../host/managed-host";
 import { sizesTimerText, sizesUnit, sizesUnitPath, sizesUnitText } from "./render";
 

@@ -1,5 +1,5 @@
 /** The Ingresses that Traefik serves, and that the inventory does not have: those of the program's own code, kubectl, operators and hooks. Pure. */
-import type { Site } from "../../../inventory/site";
+import type { Site } from "#inventory/site";
 import { audienceAnnotation, routerAnnotation, traefik } from "../../kubernetes/ingress-class";
 import type { Metadata } from "../../kubernetes/live/api/types";
 import { at, ingressClassOf, listAt } from "../../releases/charts/objects";

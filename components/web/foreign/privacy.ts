@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import { type Site, withRole } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
-import { collapsed } from "../../../provider/resource";
+import { type Site, withRole } from "#inventory/site";
+import { accessOf } from "#provider/access";
+import { collapsed } from "#provider/resource";
 import { Addon } from "../../kubernetes/kinds/kubernetes-addon/resource";
 import type { KubernetesCluster } from "../../kubernetes/kubernetes-cluster";
 import { keyedTexts } from "../../kubernetes/render-flannel";

@@ -1,6 +1,6 @@
 import { chmodSync, copyFileSync, linkSync, mkdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Architecture } from "../../../inventory/site";
+import type { Architecture } from "#inventory/site";
 import type { Progress } from "../../progress";
 import { ensureGoBinary, goBinaryKey } from "../../toolchain/go-build";
 import { goBinary } from "../../toolchain/go-binaries";

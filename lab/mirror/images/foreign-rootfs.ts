@@ -1,6 +1,6 @@
 import { rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import type { Architecture } from "../../../inventory/site";
+import type { Architecture } from "#inventory/site";
 import type { Progress } from "../../progress";
 import { cacheEntry } from "../../toolchain/cache-entry";
 import { sha256OfTexts } from "../../toolchain/hash";

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { mkdir, rename, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Architecture } from "../../../inventory/site";
+import type { Architecture } from "#inventory/site";
 import { sha256OfFile } from "../../toolchain/hash";
 
 /** What a container of the image starts with. */

@@ -1,6 +1,6 @@
-import type { OperationCall } from "../../../provider/grpc/handlers";
-import { UNKNOWN } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/grpc/wire";
+import type { OperationCall } from "#provider/grpc/handlers";
+import { UNKNOWN } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import type { StandInResource } from "../stand-in";
 import { connect, type Connection } from "./connection";
 import { differences, faults, newId, withDefaults } from "./inputs";

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { Client, type ConnectConfig } from "ssh2";
-import { signatureAlgorithms } from "../../../provider/ssh/host-key";
+import { signatureAlgorithms } from "#provider/ssh/host-key";
 
 /** How to reach a host; the names are the original's. */
 export interface Connection {

@@ -1,9 +1,9 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, posix } from "node:path";
 import type { Client, SFTPWrapper } from "ssh2";
-import type { OperationCall } from "../../../provider/grpc/handlers";
-import { ASSET_SIGNATURE, isUnknown, SIGNATURE_KEY } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/grpc/wire";
+import type { OperationCall } from "#provider/grpc/handlers";
+import { ASSET_SIGNATURE, isUnknown, SIGNATURE_KEY } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import type { StandInResource } from "../stand-in";
 import { connect, type Connection } from "./connection";
 import { differences, faults, newId, withDefaults } from "./inputs";

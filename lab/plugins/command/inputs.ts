@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
-import { detailedDiff } from "../../../provider/grpc/detailed-diff";
-import type { CheckFailure, DiffKind } from "../../../provider/grpc/handlers";
-import type { Properties } from "../../../provider/grpc/wire";
+import { detailedDiff } from "#provider/grpc/detailed-diff";
+import type { CheckFailure, DiffKind } from "#provider/grpc/handlers";
+import type { Properties } from "#provider/grpc/wire";
 import { CONNECTION_DEFAULTS } from "./connection";
 
 const LOGGING = ["stdout", "stderr", "stdoutAndStderr", "none"];

@@ -1,4 +1,4 @@
-import type { InvokeAnswer, InvokeCall } from "../../../provider/grpc/handlers";
+import type { InvokeAnswer, InvokeCall } from "#provider/grpc/handlers";
 import type { StandIn, StandInResource } from "../stand-in";
 import { packageVersion } from "../package-version";
 import { LOCAL_COMMAND, REMOTE_COMMAND } from "./command-resource";

@@ -1,5 +1,5 @@
-import type { OperationCall } from "../../../provider/grpc/handlers";
-import type { Properties } from "../../../provider/grpc/wire";
+import type { OperationCall } from "#provider/grpc/handlers";
+import type { Properties } from "#provider/grpc/wire";
 
 /** What a command wrote, without the final newline. */
 export interface Output {

@@ -1,6 +1,6 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { Connections } from "../../../components/kubernetes/live/api/connections";
-import type { Answer } from "../../../components/kubernetes/live/api/exchange";
+import { Connections } from "#components/kubernetes/live/api/connections";
+import type { Answer } from "#components/kubernetes/live/api/exchange";
 import type { Credentials } from "./kubeconfig";
 
 /** The cluster refused a request. */

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { activeCluster } from "../../../components/kubernetes/live/api/kubeconfig";
+import { activeCluster } from "#components/kubernetes/live/api/kubeconfig";
 import { ClusterApi } from "./cluster-api";
 import { ObjectClient } from "./objects/object-client";
 import { credentials, findKubeconfig, type KubeconfigSource } from "./kubeconfig";

@@ -1,8 +1,8 @@
-import { detailedDiff, sameValue } from "../../../provider/grpc/detailed-diff";
-import type { DiffAnswer, DiffConfigCall, DiffKind } from "../../../provider/grpc/handlers";
-import { isUnknown } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/grpc/wire";
-import { activeCluster } from "../../../components/kubernetes/live/api/kubeconfig";
+import { detailedDiff, sameValue } from "#provider/grpc/detailed-diff";
+import type { DiffAnswer, DiffConfigCall, DiffKind } from "#provider/grpc/handlers";
+import { isUnknown } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
+import { activeCluster } from "#components/kubernetes/live/api/kubeconfig";
 
 /** Inputs that select the cluster. */
 const WHICH_CLUSTER = ["kubeconfig", "context", "cluster"];

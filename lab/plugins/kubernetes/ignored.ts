@@ -1,4 +1,4 @@
-import type { DiffKind } from "../../../provider/grpc/handlers";
+import type { DiffKind } from "#provider/grpc/handlers";
 
 /** The differences without those at or below a path of the resource option `ignoreChanges`. */
 export function withoutIgnored(

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { homedir } from "node:os";
 import { delimiter, isAbsolute, join, resolve, dirname } from "node:path";
-import type { ActiveCluster } from "../../../components/kubernetes/live/api/kubeconfig";
+import type { ActiveCluster } from "#components/kubernetes/live/api/kubeconfig";
 
 /** A kubeconfig's text, and the folder that its relative paths refer to. */
 export interface KubeconfigSource {

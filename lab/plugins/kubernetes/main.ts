@@ -1,4 +1,4 @@
-import { serve } from "../../../provider/grpc/serve";
+import { serve } from "#provider/grpc/serve";
 import { standInHandlers } from "../stand-in";
 import { kubernetesStandIn } from "./provider";
 

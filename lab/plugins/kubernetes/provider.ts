@@ -1,5 +1,5 @@
 import type { StandIn, StandInResource } from "../stand-in";
-import { pluginVersions } from "../../../artifacts/versions";
+import { pluginVersions } from "#artifacts/versions";
 import { Cluster } from "./cluster";
 import { diffConfig } from "./diff-config";
 import { ObjectResource } from "./objects/object-resource";

@@ -1,6 +1,6 @@
-import type { CheckFailure } from "../../../provider/grpc/handlers";
-import { isUnknown } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/grpc/wire";
+import type { CheckFailure } from "#provider/grpc/handlers";
+import { isUnknown } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 
 /** The provider's configuration. */
 export interface Settings {

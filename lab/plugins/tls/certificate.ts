@@ -10,7 +10,7 @@ import {
   type Name,
 } from "@peculiar/x509";
 import { randomBytes } from "node:crypto";
-import type { Properties } from "../../../provider/grpc/wire";
+import type { Properties } from "#provider/grpc/wire";
 import type { Generated } from "./generated";
 import type { InputRules } from "./inputs";
 import type { Signer } from "./keys";

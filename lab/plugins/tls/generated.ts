@@ -1,6 +1,6 @@
-import { detailedDiff } from "../../../provider/grpc/detailed-diff";
-import { UNKNOWN } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/grpc/wire";
+import { detailedDiff } from "#provider/grpc/detailed-diff";
+import { UNKNOWN } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import type { StandInResource } from "../stand-in";
 import { inputFaults, withDefaults, type InputRules } from "./inputs";
 

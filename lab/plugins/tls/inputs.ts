@@ -1,6 +1,6 @@
-import type { CheckFailure } from "../../../provider/grpc/handlers";
-import { isUnknown } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/grpc/wire";
+import type { CheckFailure } from "#provider/grpc/handlers";
+import { isUnknown } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import { isUse } from "./uses";
 
 /** What an input must be. Unknown values pass, since they are checked again during the update. */

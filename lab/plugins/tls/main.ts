@@ -1,5 +1,5 @@
 import "./start";
-import { serve } from "../../../provider/grpc/serve";
+import { serve } from "#provider/grpc/serve";
 import { standInHandlers } from "../stand-in";
 import { TLS } from "./provider";
 

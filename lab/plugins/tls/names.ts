@@ -1,6 +1,6 @@
 import { Extension, SubjectAlternativeNameExtension, type JsonGeneralNames } from "@peculiar/x509";
 import { isIP } from "node:net";
-import type { Properties } from "../../../provider/grpc/wire";
+import type { Properties } from "#provider/grpc/wire";
 
 const SUBJECT_ALTERNATIVE_NAME = "2.5.29.17";
 

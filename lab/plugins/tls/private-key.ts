@@ -1,6 +1,6 @@
 import { createHash, createPublicKey, type KeyObject } from "node:crypto";
-import { secret } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/grpc/wire";
+import { secret } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import type { Generated } from "./generated";
 import { ALGORITHMS, CURVES, generateKey, publicDer, traditionalPem, type Algorithm } from "./keys";
 import { sshKey } from "./ssh-format";

@@ -1,8 +1,8 @@
 // Must be first: the X.509 library that the other modules import does not load without it.
-import "../../../components/kubernetes/x509-reflect";
-import type { InvokeAnswer, InvokeCall } from "../../../provider/grpc/handlers";
+import "#components/kubernetes/x509-reflect";
+import type { InvokeAnswer, InvokeCall } from "#provider/grpc/handlers";
 import type { StandIn, StandInResource } from "../stand-in";
-import { pluginVersions } from "../../../artifacts/versions";
+import { pluginVersions } from "#artifacts/versions";
 import { CERT_REQUEST } from "./cert-request";
 import { generatedResource } from "./generated";
 import { algorithmOf, parsePrivateKey } from "./keys";

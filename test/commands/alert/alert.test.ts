@@ -9,14 +9,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { alertCommand, testScript } from "../../../commands/alert/command";
-import { resultsOf } from "../../../commands/alert/results";
-import type { Receivers } from "../../../components/monitoring/alerts-schema";
+import { alertCommand, testScript } from "#commands/alert/command";
+import { resultsOf } from "#commands/alert/results";
+import type { Receivers } from "#components/monitoring/alerts-schema";
 import {
   type ReceiverName,
   renderAlertmanager,
   renderSecret,
-} from "../../../components/monitoring/receivers";
+} from "#components/monitoring/receivers";
 import { openSession } from "../../provider/support/sessions";
 import { Sshd } from "../../provider/support/sshd";
 import { alertServices, botToken, discordPath } from "../../support/alert-services";

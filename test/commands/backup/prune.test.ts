@@ -1,11 +1,7 @@
 /** What `backup prune` spares. test/components/lifecycle/repository-faults.test.ts runs it with the real Borg. */
 import { expect, test } from "vitest";
-import { parseBackup } from "../../../commands/backup/command";
-import {
-  patternsOf,
-  planPrune,
-  type SurveyedRepository,
-} from "../../../commands/backup/prune-plan";
+import { parseBackup } from "#commands/backup/command";
+import { patternsOf, planPrune, type SurveyedRepository } from "#commands/backup/prune-plan";
 
 const [first, second, last] = ["release@wiki@1Z", "release@wiki@2Z", "release@wiki@3Z"];
 const part = (key: string, time: string, id = "0123abcd") => `release@wiki_${key}@${time}@${id}`;
@@ -14,7 +10,7 @@ const part = (key: string, time: string, id = "0123abcd") => `release@wiki_${key
 const repository = (archives: readonly string[], more = {}): SurveyedRepository => ({
   ...{ host: "nuc", id: "0123abcdef", expired: [first, second], shrunk: [], lastSnapshot: "" },
   archives: archives
-    .map((one) => one.split("|"))
+    .map((archive) => archive.split("|"))
     .map(([name = "", comment = ""]) => ({ name, time: "", comment })),
   ...more,
 });

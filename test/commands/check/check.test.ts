@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { renderLock } from "../../../artifacts/lock";
+import { renderLock } from "#artifacts/lock";
 import { everyArtifact } from "../../support/artifacts";
 import { type Document, inventories, siteOf, stackDocument } from "../../support/stacks";
 

@@ -1,7 +1,7 @@
 /** setup/first-site runs these commands on a cluster. */
 import { expect, test } from "vitest";
-import { chooseContainer, execCommand } from "../../../commands/containers/exec";
-import { parseContainers } from "../../../commands/containers/list";
+import { chooseContainer, execCommand } from "#commands/containers/exec";
+import { parseContainers } from "#commands/containers/list";
 
 const node = (name: string, status: string) =>
   `Node||${name}|||||||||||${JSON.stringify({ conditions: [{ type: "Ready", status }] })}`;
@@ -25,8 +25,8 @@ const containers = parseContainers(
 test("releases in one namespace have their own containers, also without a pod", () =>
   expect(
     containers.map(
-      (one) =>
-        `${one.release}/${one.container} ${one.version} ${one.host} ${one.state} ${one.restarts}`,
+      (container) =>
+        `${container.release}/${container.container} ${container.version} ${container.host} ${container.state} ${container.restarts}`,
     ),
   ).toEqual([
     "sync/job 1 null scheduled 0",

@@ -1,10 +1,10 @@
 /** What a drill starts. That its firewall works is shown in test/lab/upgrades/application-upgrades. */
 import { expect, test } from "vitest";
-import { planCopy, refusalOf } from "../../../commands/drill/plan";
-import { renderCopy } from "../../../commands/drill/render";
-import { renderContextOf } from "../../../components/releases/artifacts";
-import { renderContainers } from "../../../components/releases/render";
-import type { Site } from "../../../inventory/site";
+import { planCopy, refusalOf } from "#commands/drill/plan";
+import { renderCopy } from "#commands/drill/render";
+import { renderContextOf } from "#components/releases/artifacts";
+import { renderContainers } from "#components/releases/render";
+import type { Site } from "#inventory/site";
 import { renderedChart } from "../../components/support/rendered-chart";
 import { everyArtifact } from "../../support/artifacts";
 import { has } from "../../support/prerequisites";
@@ -27,7 +27,9 @@ function objectsOf(site: Site, folders: string[] = []) {
     ...{ release: "wiki", namespace: "drill--wiki", values, shell: around.shell },
     ...{ secrets: { password: "sesame" }, logins: undefined, folders },
   }) as { kind: string; metadata: { name: string }; spec: Spec; data?: object }[];
-  return Object.fromEntries(objects.map((one) => [`${one.kind} ${one.metadata.name}`, one]));
+  return Object.fromEntries(
+    objects.map((object) => [`${object.kind} ${object.metadata.name}`, object]),
+  );
 }
 
 test("a copy does not request the memory of its original a second time", () => {

@@ -1,12 +1,12 @@
 /** The decisions of `croft host replace` about Ceph. test/lab/recovery has the storage hosts and the lost Ceph on machines. */
 import { expect, test } from "vitest";
-import { chooseDisks, type DiskSituation } from "../../../commands/host/ceph/disks";
-import { lostDataFault, withoutBackup } from "../../../commands/host/ceph/plan";
-import { parseHost } from "../../../commands/host/command";
-import { lineOf, type ReplaceArgs } from "../../../commands/host/propose";
-import { planTransfers, volumesOnCeph } from "../../../commands/host/transfers";
-import type { ClusterFacts, DiskFacts } from "../../../components/storage";
-import type { Site } from "../../../inventory/site";
+import { chooseDisks, type DiskSituation } from "#commands/host/ceph/disks";
+import { lostDataFault, withoutBackup } from "#commands/host/ceph/plan";
+import { parseHost } from "#commands/host/command";
+import { lineOf, type ReplaceArgs } from "#commands/host/propose";
+import { planTransfers, volumesOnCeph } from "#commands/host/transfers";
+import type { ClusterFacts, DiskFacts } from "#components/storage/index";
+import type { Site } from "#inventory/site";
 import { siteOf } from "./site";
 
 const trio = ["a", "b", "c"].map(

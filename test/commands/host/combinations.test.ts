@@ -3,19 +3,19 @@
  * The machines are a model, so this proves no script; test/lab/recovery/running-host.test.ts runs some combinations on a real site.
  */
 import { expect, test } from "vitest";
-import { chooseBackups } from "../../../commands/host/choose";
-import { chooseVersions, type VersionSources } from "../../../commands/host/choose-versions";
-import { giveUpFormer, handOver } from "../../../commands/host/hand-over";
-import { Journal, type Replacement } from "../../../commands/host/journal";
-import { judge } from "../../../commands/host/judge";
-import { planMoves, planTransfers, type Transfer } from "../../../commands/host/transfers";
-import { planUndeclared } from "../../../commands/host/undeclared";
-import { planDataPlaces } from "../../../components/releases/data/places";
-import type { Folders } from "../../../components/volumes/live/folders";
-import { volumeNamed } from "../../../components/volumes/model";
-import { taggedImage } from "../../../inventory/image-reference";
-import type { Site } from "../../../inventory/site";
-import { UsageError } from "../../../inventory/usage-error";
+import { chooseBackups } from "#commands/host/choose";
+import { chooseVersions, type VersionSources } from "#commands/host/choose-versions";
+import { giveUpFormer, handOver } from "#commands/host/hand-over";
+import { Journal, type Replacement } from "#commands/host/journal";
+import { chooseSources } from "#commands/host/choose-sources";
+import { planMoves, planTransfers, type Transfer } from "#commands/host/transfers";
+import { planUndeclared } from "#commands/host/undeclared";
+import { planDataPlaces } from "#components/releases/data/places";
+import type { Folders } from "#components/volumes/live/folders";
+import { volumeNamed } from "#components/volumes/model";
+import { taggedImage } from "#inventory/image-reference";
+import type { Site } from "#inventory/site";
+import { UsageError } from "#inventory/usage-error";
 import { Random } from "../../lab/support/random";
 import { folderWith } from "../../support/contexts";
 import { seedOr } from "../../support/seed";
@@ -72,7 +72,7 @@ const versionsOf = ({ programs = [] }: Site["releases"][number]) =>
 
 /** Each volume of the site before any edit, with its folder on the former machine. */
 const original = planTransfers(cachedSite("none", true), ["nuc"], {}).filter(
-  (one) => one.kind === "volume",
+  (transfer) => transfer.kind === "volume",
 );
 
 interface Case {
@@ -97,7 +97,9 @@ function worldOf({ fate, state, isOccupied }: Case): World {
   if (state === "unfinished")
     world.former.set("/mnt/photos", { content: "unfinished", data: "half" });
   for (const release of cachedSite("none", true).releases) {
-    const volumes = original.filter((one) => one.release === release.name).map(({ name }) => name);
+    const volumes = original
+      .filter((volume) => volume.release === release.name)
+      .map(({ name }) => name);
     world.archives.set(release.name, { volumes, versions: versionsOf(release) });
   }
   for (const folder of isOccupied ? ["/mnt/photos", "/mnt/big/photos"] : [])
@@ -134,10 +136,10 @@ async function run(given: Case, world: World, journal: Journal, transcript: stri
     // The model has no folders within folders.
     const optional = undeclared.flatMap(({ folder }) =>
       original
-        .filter((one) => one.folder.startsWith(folder))
-        .map((one): Transfer => ({ kind: "optional", host: "nuc", folder: one.folder })),
+        .filter((volume) => volume.folder.startsWith(folder))
+        .map((volume): Transfer => ({ kind: "optional", host: "nuc", folder: volume.folder })),
     );
-    const plan = await judge([...transfers, ...optional], world.findings, context);
+    const plan = await chooseSources([...transfers, ...optional], world.findings, context);
     journal.write({
       ...plan,
       formers,
@@ -238,7 +240,7 @@ const cases = fates.flatMap((fate) =>
 test.each(fates)(
   `a former machine that is %s, or survives so many steps (seed ${seed})`,
   async (fate) => {
-    for (const given of cases.filter((one) => one.fate === fate)) {
+    for (const given of cases.filter((example) => example.fate === fate)) {
       const title = JSON.stringify(given);
       const { world, transfers, replacement, asked } = await replace(given);
       const dataIn = (folder: string) => world.successor.get(folder)?.data;

@@ -1,13 +1,13 @@
 /** The decisions of `croft host`. test/lab/recovery/recovery.test.ts runs it on machines. */
 import { expect, test } from "vitest";
-import { mayGoBack } from "../../../commands/host/choose";
-import { parseHost } from "../../../commands/host/command";
-import { type InventoryData, newEntry, withMachine } from "../../../commands/host/entries";
-import { Journal } from "../../../commands/host/journal";
-import { keysOf, replacementFault } from "../../../commands/host/plan";
-import { decides } from "../../../commands/questions";
-import { labelOf, planTransfers } from "../../../commands/host/transfers";
-import { inventoryStep, restoredStep, unfinishedReplacement } from "../../../inventory/replacement";
+import { mayGoBack } from "#commands/host/choose";
+import { parseHost } from "#commands/host/command";
+import { type InventoryData, newEntry, withMachine } from "#commands/host/entries";
+import { Journal } from "#commands/host/journal";
+import { keysOf, replacementFault } from "#commands/host/plan";
+import { confirm } from "#commands/questions";
+import { labelOf, planTransfers } from "#commands/host/transfers";
+import { inventoryStep, restoredStep, unfinishedReplacement } from "#inventory/replacement";
 import { folderWith } from "../../support/contexts";
 import { siteOf } from "./site";
 
@@ -114,8 +114,8 @@ test.each([
 
 test("a question about data has no default", async () => {
   const [say, answers] = [() => undefined, ["", "keep", "y"]];
-  expect(await decides({ say, ask: async () => answers.shift()! }, "", "")).toBe(true);
-  await expect(decides({ say }, "It has shrunk.", "")).rejects.toThrow(
+  expect(await confirm({ say, ask: async () => answers.shift()! }, "", "")).toBe(true);
+  await expect(confirm({ say }, "It has shrunk.", "")).rejects.toThrow(
     /It has shrunk.\n.*in a terminal/,
   );
 });

@@ -1,13 +1,13 @@
 /** The questions of `host replace` that combinations.test.ts does not reach. */
 import { expect, test } from "vitest";
-import { chooseBackups } from "../../../commands/host/choose";
-import { chooseVersions, type VersionSources } from "../../../commands/host/choose-versions";
-import { judge } from "../../../commands/host/judge";
-import { ownersSteps } from "../../../commands/host/plan";
-import { refuseMovedBackups } from "../../../commands/host/refusals";
-import { planTransfers } from "../../../commands/host/transfers";
-import { planDataPlaces } from "../../../components/releases/data/places";
-import type { Site } from "../../../inventory/site";
+import { chooseBackups } from "#commands/host/choose";
+import { chooseVersions, type VersionSources } from "#commands/host/choose-versions";
+import { chooseSources } from "#commands/host/choose-sources";
+import { ownersSteps } from "#commands/host/plan";
+import { refuseMovedBackups } from "#commands/host/refusals";
+import { planTransfers } from "#commands/host/transfers";
+import { planDataPlaces } from "#components/releases/data/places";
+import type { Site } from "#inventory/site";
 import { siteOf } from "./site";
 import { World } from "./world";
 
@@ -29,7 +29,7 @@ async function plan(world: World, answers: string[], sources: Partial<VersionSou
   const formers = site.hosts.filter(({ name }) => name === "nuc");
   const running = world.isRunning ? ["nuc"] : [];
   const judged = {
-    ...(await judge(transfers, world.findings, context)),
+    ...(await chooseSources(transfers, world.findings, context)),
     formers,
     running,
     damaged: [],

@@ -1,7 +1,7 @@
-import { parseMachine } from "../../../commands/init/arguments";
-import { siteFiles } from "../../../commands/init/files";
-import { layers } from "../../../components/layers";
-import { readSite } from "../../../inventory/read";
+import { parseMachine } from "#commands/init/arguments";
+import { siteFiles } from "#commands/init/files";
+import { layers } from "#components/layers";
+import { readSite } from "#inventory/read";
 import { hostKey } from "../../inventory/support/base";
 
 /**

@@ -1,16 +1,11 @@
 /** Two machines and their backups in memory, on which the planning code of `host replace` runs. */
-import type { Backups } from "../../../commands/host/backups";
-import type { Steps } from "../../../commands/host/hand-over";
-import type { Replacement } from "../../../commands/host/journal";
-import type { Content, Findings } from "../../../commands/host/judge";
-import {
-  archivedName,
-  type HostFolder,
-  type HostVolume,
-  sourceOf,
-} from "../../../commands/host/transfers";
-import type { StoredBackup } from "../../../components/lifecycle/data/repositories";
-import type { Versions } from "../../../components/releases/upgrade/versions";
+import type { Backups } from "#commands/host/backups";
+import type { Steps } from "#commands/host/hand-over";
+import type { Replacement } from "#commands/host/journal";
+import type { Content, Findings } from "#commands/host/choose-sources";
+import { archivedName, type HostFolder, type HostVolume, sourceOf } from "#commands/host/transfers";
+import type { StoredBackup } from "#components/lifecycle/data/repositories";
+import type { Versions } from "#components/releases/upgrade/versions";
 
 /** `data` says which writes it has: "live" all of them, "early" those before the stop, and "backup" those of last night. */
 export interface Folder {
@@ -107,7 +102,9 @@ export class World {
   ) {
     for (const { release, volumes } of choices)
       for (const name of volumes) {
-        const volume = lost.find((one) => one.release === release && archivedName(one) === name);
+        const volume = lost.find(
+          (volume) => volume.release === release && archivedName(volume) === name,
+        );
         const folder = volume?.folder ?? folderOf(release, name);
         void this.steps.clear({ host: "", folder });
         this.successor.set(folder, { content: "files", data: "backup" });

@@ -29,7 +29,10 @@ describe("the published port of a web app", () => {
   });
 
   const other = { image: "a:1", ports: [8100], expose: { port: 8100 } };
-  const rented = Object.entries(hosts).map(([name, it]) => [name, { ...it, facing: "internet" }]);
+  const rented = Object.entries(hosts).map(([name, host]) => [
+    name,
+    { ...host, facing: "internet" },
+  ]);
   test.each<[string, string, object?]>([
     ["ports: [127.0.0.1:8100:80]", "it was open only on the machine itself"],
     ['ports: ["[::1]:8100:80"]', "it was open only on the machine itself"],

@@ -1,7 +1,7 @@
 import { relative } from "node:path";
 import { stringify } from "yaml";
 import { expect, test } from "vitest";
-import { convert } from "../../../commands/import/import-file";
+import { convert } from "#commands/import/import-file";
 import { alone, imported, plain } from "../../support/compose";
 import { stackDocument } from "../../support/stacks";
 

@@ -2,7 +2,7 @@
  * What a Compose file becomes. Every result has passed the inventory's validation. Not proved here: that the containers run.
  */
 import { describe, expect, test } from "vitest";
-import { interpolate, parseEnv, unset } from "../../../commands/import/compose/variables";
+import { interpolate, parseEnv, unset } from "#commands/import/compose/variables";
 import { alone, imported, plain } from "../../support/compose";
 
 const [image, service] = ["a:1", "shop"];

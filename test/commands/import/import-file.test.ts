@@ -5,7 +5,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { importCommand } from "../../../commands/import/command";
+import { importCommand } from "#commands/import/command";
 import { afterFile } from "../../support/cleanup";
 import { stackDocument } from "../../support/stacks";
 import { cachedTool } from "../../support/toolchain";

@@ -9,7 +9,7 @@ function withJob(job: string, app = "restart: always") {
   desk: { image: a:1, ports: [8500:8080], ${app} }
   ${job}`);
   const programs = Object.values(release["programs"] as Record<string, { runBefore?: string }>);
-  return { before: programs.flatMap((it) => it.runBefore ?? []), breaking };
+  return { before: programs.flatMap((program) => program.runBefore ?? []), breaking };
 }
 
 test.each([

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { parseReceiver } from "../../../commands/init/alerts";
-import { parseMachine } from "../../../commands/init/arguments";
-import { siteFiles } from "../../../commands/init/files";
+import { parseReceiver } from "#commands/init/alerts";
+import { parseMachine } from "#commands/init/arguments";
+import { siteFiles } from "#commands/init/files";
 
 const machines = ["nuc=192.168.1.11", "nas=192.168.1.12"].map(parseMachine);
 

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { parseMachine } from "../../../commands/init/arguments";
-import { suggestedDestination } from "../../../commands/init/backups";
-import { siteFiles } from "../../../commands/init/files";
-import { roleFaults } from "../../../commands/init/fit";
-import { nameOf, parseFacts, unfitness } from "../../../commands/init/plan";
-import { proposeRoles } from "../../../commands/init/proposal";
-import { subjectsOf } from "../../../commands/trust/subjects";
+import { parseMachine } from "#commands/init/arguments";
+import { suggestedDestination } from "#commands/init/backups";
+import { siteFiles } from "#commands/init/files";
+import { roleFaults } from "#commands/init/fit";
+import { nameOf, parseFacts, unfitness } from "#commands/init/plan";
+import { proposeRoles } from "#commands/init/proposal";
+import { subjectsOf } from "#commands/trust/subjects";
 
 test.each([
   ["den=me@192.168.1.11", "debian", "den"],

@@ -1,19 +1,19 @@
 /** What `init` proposes and offers, for the hardware of the five example stacks and its neighbours. */
 import { expect, test } from "vitest";
-import { parseInit, parseMachine } from "../../../commands/init/arguments";
-import { cephCapacity, describeShortage } from "../../../commands/init/backups";
-import { siteFiles } from "../../../commands/init/files";
-import { type Candidate, roleFaults } from "../../../commands/init/fit";
-import { acceptsCeph, chooseVirtualIp } from "../../../commands/init/offers";
-import { parseFacts } from "../../../commands/init/plan";
+import { parseInit, parseMachine } from "#commands/init/arguments";
+import { cephCapacity, describeShortage } from "#commands/init/backups";
+import { siteFiles } from "#commands/init/files";
+import { type Candidate, roleFaults } from "#commands/init/fit";
+import { acceptsCeph, chooseVirtualIp } from "#commands/init/offers";
+import { parseFacts } from "#commands/init/plan";
 import {
   kubernetesWarning,
   proposeRoles,
   renderProposal,
   storageCandidates,
   withMonitoringWhereItFits,
-} from "../../../commands/init/proposal";
-import { subjectsOf } from "../../../commands/trust/subjects";
+} from "#commands/init/proposal";
+import { subjectsOf } from "#commands/trust/subjects";
 
 interface Hardware {
   /** As the kernel reports it. */

@@ -3,11 +3,11 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { type InitArgs, parseInit } from "../../../commands/init/arguments";
-import { type Files, projectFiles } from "../../../commands/init/files";
-import { switchToTypeScript } from "../../../commands/init/typescript";
-import { writeSite } from "../../../commands/init/write";
-import { runsTypeScript } from "../../../inventory/project";
+import { type InitArgs, parseInit } from "#commands/init/arguments";
+import { type Files, projectFiles } from "#commands/init/files";
+import { switchToTypeScript } from "#commands/init/typescript";
+import { writeSite } from "#commands/init/write";
+import { runsTypeScript } from "#inventory/project";
 
 const root = join(__dirname, "../../..");
 const old = projectFiles("1.2.3");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { makeHostKey } from "../../../commands/maas/host-key";
+import { makeHostKey } from "#commands/maas/host-key";
 
 // Broken by: taking each key that ssh2 generates. One in 256 begins with a zero byte.
 test("every host key has its full length", () => {

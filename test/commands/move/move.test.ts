@@ -3,15 +3,15 @@
  * test/lab/storage/local-volumes.test.ts has the real ones.
  */
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { parseMove } from "../../../commands/move/command";
-import { move } from "../../../commands/move/move";
-import { planContainers } from "../../../components/releases/containers/containers";
-import { kind as diskLinks } from "../../../components/volumes/kinds/disk-links/kind";
-import { accessOf } from "../../../provider/access";
-import type { Session } from "../../../provider/kind";
-import { HostSession } from "../../../provider/ssh/host-session";
-import { Pool } from "../../../provider/ssh/pool";
-import { Probes } from "../../../provider/ssh/probes";
+import { parseMove } from "#commands/move/command";
+import { move } from "#commands/move/move";
+import { planContainers } from "#components/releases/containers/containers";
+import { kind as diskLinks } from "#components/volumes/kinds/disk-links/kind";
+import { accessOf } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { HostSession } from "#provider/ssh/host-session";
+import { Pool } from "#provider/ssh/pool";
+import { Probes } from "#provider/ssh/probes";
 import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";

@@ -7,8 +7,8 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
-import { Registries } from "../../../artifacts/registry";
-import { projectRoot } from "../../../lab/paths";
+import { Registries } from "#artifacts/registry";
+import { projectRoot } from "#lab/paths";
 import { freePorts } from "../../support/free-ports";
 import { has } from "../../support/prerequisites";
 import { login, PrivateRegistry } from "../../support/private-registry";
@@ -240,7 +240,7 @@ describe("the platform", () => {
     simulate(
       Response.json([
         release("v2.4.0", true),
-        ...["api/v2.9.0", "v2.3.8", "v2.2.6"].map((it) => release(it)),
+        ...["api/v2.9.0", "v2.3.8", "v2.2.6"].map((tag) => release(tag)),
       ]),
     );
     expect(await new VersionsProject(visits).outdated()).toEqual({

@@ -2,7 +2,7 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { Lock } from "../../../commands/patch/lock";
+import { Lock } from "#commands/patch/lock";
 import { openSession } from "../../provider/support/sessions";
 import { Sshd } from "../../provider/support/sshd";
 import { has } from "../../support/prerequisites";

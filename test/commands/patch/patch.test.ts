@@ -1,17 +1,17 @@
 /** Order and messages of a run, with steps that only take notes. What hosts make of the steps is shown in test/lab/operation/patch. */
 import { expect, test } from "vitest";
-import { parsePatch } from "../../../commands/patch/command";
-import { patch } from "../../../commands/patch/patch";
-import type { Steps } from "../../../commands/patch/steps";
-import type { HealthProblem } from "../../../components/health/check";
-import type { Host, Site } from "../../../inventory/site";
+import { parsePatch } from "#commands/patch/command";
+import { patch } from "#commands/patch/patch";
+import type { Steps } from "#commands/patch/steps";
+import type { HealthProblem } from "#components/health/check";
+import type { Host, Site } from "#inventory/site";
 import { host, smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
 
 const lab = siteOf(stackDocument("lab"));
 const without = (name: string): Site => ({
   ...lab,
-  hosts: lab.hosts.map((one) => (one.name === name ? { ...one, state: "offline" } : one)),
+  hosts: lab.hosts.map((host) => (host.name === name ? { ...host, state: "offline" } : host)),
 });
 
 /** Every host has an update and a pending restart. */
@@ -22,22 +22,22 @@ function world(site = lab) {
   let now = 0;
   const steps: Steps = {
     lock: async () => undefined,
-    survey: async (one) => ({
-      host: one,
-      updates: log.includes(`install ${one.name}`) ? [] : [{ name: "tar", from: "1", to: "2" }],
-      restart: log.includes(`restart ${one.name}`) ? [] : ["asked for by dbus"],
+    survey: async (host) => ({
+      host: host,
+      updates: log.includes(`install ${host.name}`) ? [] : [{ name: "tar", from: "1", to: "2" }],
+      restart: log.includes(`restart ${host.name}`) ? [] : ["asked for by dbus"],
       staying: [],
-      ...(notes.has(one.name) && { unfinished: notes.get(one.name)! }),
+      ...(notes.has(host.name) && { unfinished: notes.get(host.name)! }),
     }),
     problems: async () => [],
     refuseUnkept: async () => undefined,
     download: async () => undefined,
     begin: async ({ name }, degraded) => notes.set(name, degraded),
     end: async ({ name }) => notes.delete(name),
-    changeNode: (one, what) => did(what, one),
-    holdData: (one, hold) => did(hold ? "hold" : "release", one),
+    changeNode: (host, what) => did(what, host),
+    holdData: (host, hold) => did(hold ? "hold" : "release", host),
     install: (survey) => did("install", survey.host).then(() => ({ kept: [], restart: [] })),
-    restart: (one) => did("restart", one),
+    restart: (host) => did("restart", host),
     hasRestarted: async () => true,
     pause: async (seconds) => void (now += seconds),
     seconds: () => now,
@@ -96,8 +96,8 @@ test.each([
 ])("a restart that was not foreseen follows only with a reason: %j", async (restart, acts) => {
   const { log, run } = world();
   await run(["gate", "--yes"], {
-    survey: async (one) => ({
-      host: one,
+    survey: async (host) => ({
+      host: host,
       updates: [{ name: "tar", to: "2" }],
       restart: [],
       staying: [],

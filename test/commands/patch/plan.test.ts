@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { planPatch } from "../../../commands/patch/plan";
-import { parseSurvey } from "../../../commands/patch/survey";
-import type { Site } from "../../../inventory/site";
+import { planPatch } from "#commands/patch/plan";
+import { parseSurvey } from "#commands/patch/survey";
+import type { Site } from "#inventory/site";
 import { host, smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
 
 const lab = siteOf(stackDocument("lab"));
 
 function pauses(site: Site): string[] {
-  const surveys = site.hosts.map((one) => parseSurvey(one, { restart: "new linux-image" }));
+  const surveys = site.hosts.map((host) => parseSurvey(host, { restart: "new linux-image" }));
   const { turns } = planPatch(site, surveys);
   return turns.flatMap((turn) => turn.interruptions.map((pause) => `${turn.host.name}: ${pause}`));
 }
@@ -28,7 +28,7 @@ test("two balancers interrupt no web app only if they share a virtual IP", () =>
 });
 
 test("the NFS server, a single monitor and a jump host are named", () => {
-  expect(pauses(siteOf(stackDocument("pi"))).filter((one) => /NFS/.test(one))).toHaveLength(1);
+  expect(pauses(siteOf(stackDocument("pi"))).filter((cause) => /NFS/.test(cause))).toHaveLength(1);
   expect(pauses({ ...lab, hosts: [lab.hosts[1]!] }).join()).toContain("node1: Ceph is unavailable");
   const jump = host("door", 1, []);
   expect(pauses(smallSite({ hosts: [jump, { ...host("far", 2, []), jump }] }))).toEqual([

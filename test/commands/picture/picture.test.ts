@@ -1,8 +1,8 @@
 /** The picture of a site: what it shows, and that the README's is up to date. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { planPicture } from "../../../commands/picture/plan";
-import { renderPicture } from "../../../commands/picture/render";
+import { planPicture } from "#commands/picture/plan";
+import { renderPicture } from "#commands/picture/render";
 import { host, smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
 

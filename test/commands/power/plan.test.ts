@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { planOff, planOn, type Step } from "../../../commands/power/plan";
+import { planOff, planOn, type Step } from "#commands/power/plan";
 import { host, smallSite } from "../../support/site";
 
 const hosts = [

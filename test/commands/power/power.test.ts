@@ -3,15 +3,15 @@
  * their power comes back. No real machine has been switched off.
  */
 import { expect, test } from "vitest";
-import { parsePower } from "../../../commands/power/command";
-import { power } from "../../../commands/power/power";
-import type { HealthProblem } from "../../../components/health/check";
-import { POWER_OFF } from "../../../components/power/switch";
-import { pauseFile } from "../../../components/storage/fencing/places";
-import type { Switch } from "../../../devices/switches";
-import type { Host, Site } from "../../../inventory/site";
-import type { HostAccess } from "../../../provider/access";
-import type { Answer, Script } from "../../../provider/kind";
+import { parsePower } from "#commands/power/command";
+import { power } from "#commands/power/power";
+import type { HealthProblem } from "#components/health/check";
+import { POWER_OFF } from "#components/power/switch";
+import { pauseFile } from "#components/storage/fencing/places";
+import type { Switch } from "#devices/switches";
+import type { Host, Site } from "#inventory/site";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Script } from "#provider/kind";
 import { host, smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
 

@@ -1,7 +1,7 @@
 /** The command with canned answers. test/components/lifecycle/python/test_restart.py has the other end. */
 import { expect, test } from "vitest";
-import { restart } from "../../../commands/restart/restart";
-import type { Session } from "../../../provider/kind";
+import { restart } from "#commands/restart/restart";
+import type { Session } from "#provider/kind";
 import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
 import { nodes, smallSite } from "../../support/site";
 

@@ -4,7 +4,7 @@
  */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { restore } from "../../../commands/restore/restore";
+import { restore } from "#commands/restore/restore";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { smallSite } from "../../support/site";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseRestore } from "../../../commands/restore/command";
+import { parseRestore } from "#commands/restore/command";
 
 test("a command line", () => {
   expect(parseRestore(["--stack", "home"])).toEqual({ stack: "home", cluster: false, yes: false });

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { refusePartOfDatabase } from "../../../commands/restore/databases";
-import type { SiteContext } from "../../../commands/site";
-import type { OpenBackup, Selection } from "../../../components/lifecycle/data/contents";
-import { planContainers } from "../../../components/releases/containers/containers";
+import { refusePartOfDatabase } from "#commands/restore/databases";
+import type { SiteContext } from "#commands/site";
+import type { OpenBackup, Selection } from "#components/lifecycle/data/contents";
+import { planContainers } from "#components/releases/containers/containers";
 
 const volumes = {
   "/var/lib/mysql": { size: "1Gi", name: "rows" },

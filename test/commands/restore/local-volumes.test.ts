@@ -3,14 +3,14 @@
  * test/lab/storage/local-volumes.test.ts has a real one.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { restoreRelease } from "../../../commands/restore/release";
-import { planContainers } from "../../../components/releases/containers/containers";
-import type { Host } from "../../../inventory/site";
-import { accessOf } from "../../../provider/access";
-import type { Session } from "../../../provider/kind";
-import { HostSession } from "../../../provider/ssh/host-session";
-import { Pool } from "../../../provider/ssh/pool";
-import { Probes } from "../../../provider/ssh/probes";
+import { restoreRelease } from "#commands/restore/release";
+import { planContainers } from "#components/releases/containers/containers";
+import type { Host } from "#inventory/site";
+import { accessOf } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { HostSession } from "#provider/ssh/host-session";
+import { Pool } from "#provider/ssh/pool";
+import { Probes } from "#provider/ssh/probes";
 import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";

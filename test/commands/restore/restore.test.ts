@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { restore, type RestoreArgs } from "../../../commands/restore/restore";
+import { restore, type RestoreArgs } from "#commands/restore/restore";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { smallSite } from "../../support/site";
 import { needs } from "../../support/prerequisites";

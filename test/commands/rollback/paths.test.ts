@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { parseRollback } from "../../../commands/rollback/command";
-import { pathsToRestore } from "../../../commands/rollback/paths";
-import type { OpenBackup } from "../../../components/lifecycle/data/contents";
-import { planContainers } from "../../../components/releases/containers/containers";
+import { parseRollback } from "#commands/rollback/command";
+import { pathsToRestore } from "#commands/rollback/paths";
+import type { OpenBackup } from "#components/lifecycle/data/contents";
+import { planContainers } from "#components/releases/containers/containers";
 
 const volumes = {
   "/a": { path: "/srv/a" },
@@ -24,15 +24,13 @@ test("a rollback asks about each `stopped` path that is still mounted, until it 
   expect(await pathsToRestore(release, backup, { yes: false }, { say: () => {}, ask })).toEqual([
     "/srv/b",
   ]);
-  expect(questions).toEqual(["a", "a", "b"].map((it) => `Restore /srv/${it} too? [yes, no] `));
+  expect(questions).toEqual(["a", "a", "b"].map((name) => `Restore /srv/${name} too? [yes, no] `));
 });
 
 test("an option decides instead, and only one may be given", () => {
   const parsed = (...options: string[]) => parseRollback(["app", "--stack", "home", ...options]);
-  expect([[], ["--with-paths"], ["--without-paths"]].map((it) => parsed(...it).withPaths)).toEqual([
-    undefined,
-    true,
-    false,
-  ]);
+  expect(
+    [[], ["--with-paths"], ["--without-paths"]].map((flags) => parsed(...flags).withPaths),
+  ).toEqual([undefined, true, false]);
   expect(() => parsed("--with-paths", "--without-paths")).toThrow("leave out one");
 });

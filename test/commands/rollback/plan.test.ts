@@ -1,8 +1,8 @@
 /** Which versions a rollback writes. The whole command is shown in test/lab/upgrades/application-upgrades. */
 import { expect, test } from "vitest";
-import { parseRollback } from "../../../commands/rollback/command";
-import { planImage, planVersions } from "../../../commands/rollback/plan";
-import type { Release } from "../../../components/releases/schema";
+import { parseRollback } from "#commands/rollback/command";
+import { planImage, planVersions } from "#commands/rollback/plan";
+import type { Release } from "#components/releases/schema";
 import { smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { copyOf } from "../../../commands/status/topics/backup-copy";
-import type { Answer } from "../../../provider/kind";
+import { copyOf } from "#commands/status/topics/backup-copy";
+import type { Answer } from "#provider/kind";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { ago, answer, DAY, now } from "./answers";
 

@@ -1,6 +1,6 @@
 /** What the status says about applications' data. That hosts answer like this is shown in test/lab/storage/data-guards and its neighbours. */
 import { describe, expect, test } from "vitest";
-import { renderReport } from "../../../commands/status/render";
+import { renderReport } from "#commands/status/render";
 import { siteOf, stackDocument } from "../../support/stacks";
 import {
   ago,
@@ -293,7 +293,7 @@ describe("ARP", () => {
         site,
         silent,
       ),
-    ).filter((one) => one.includes("ARP"));
+    ).filter((warning) => warning.includes("ARP"));
   const foreign = "10.77.0.9 02:00:00:00:00:0A\n10.77.0.9 02:00:00:00:00:FF\n";
 
   test("a foreign device is named by its MAC", () =>

@@ -1,9 +1,9 @@
 /** Each hazard, and the healthy hosts that look most like it. Not proved here: what a boot does with them. */
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
-import { findHazards, hazardsProbe } from "../../../commands/status/hazards/hazards";
-import { quote } from "../../../provider/shell-file";
-import { parseFacts } from "../../../provider/ssh/answer";
+import { findHazards, hazardsProbe } from "#commands/status/hazards/hazards";
+import { quote } from "#provider/shell-file";
+import { parseFacts } from "#provider/ssh/answer";
 import { smallSite } from "../../support/site";
 import { has } from "../../support/prerequisites";
 
@@ -15,7 +15,7 @@ const site = smallSite({
 /** Day 20000 of shadow(5). */
 const now = new Date("2024-10-04T12:00:00Z");
 const problems = (facts: Facts) =>
-  findHazards(site, { gate1: facts }, now).map((one) => one.problem);
+  findHazards(site, { gate1: facts }, now).map((hazard) => hazard.problem);
 const saying = (...parts: string[]) => parts.map((part) => expect.stringContaining(part));
 
 const silence = (matcher: object, rest: object = {}): Facts => ({

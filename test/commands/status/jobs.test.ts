@@ -1,6 +1,6 @@
 /** What `status` says about scheduled jobs. That a cluster answers like this is shown in test/lab/applications/library-and-jobs.test.ts. */
 import { expect, test } from "vitest";
-import { jobs } from "../../../commands/status/topics/jobs";
+import { jobs } from "#commands/status/topics/jobs";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, conditions, now, objects, surveyOf } from "./answers";
 

@@ -1,7 +1,7 @@
 /** One timeout is no alarm, and two are. A real mount stalls in test/lab/operation/status. */
 import { describe, expect, test } from "vitest";
-import { repeatTimeouts } from "../../../commands/status/repeat";
-import { reportOf } from "../../../commands/status/report";
+import { repeatTimeouts } from "#commands/status/repeat";
+import { reportOf } from "#commands/status/report";
 import {
   answer,
   type Answers,

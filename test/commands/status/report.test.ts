@@ -1,9 +1,9 @@
 /** From the hosts' answers to the screen. Not proved here: that hosts answer like this; see survey.test.ts and the lab. */
 import { expect, test } from "vitest";
-import { parseStatus, showStatus } from "../../../commands/status/command";
-import { renderReport } from "../../../commands/status/render";
-import type { Report } from "../../../commands/status/report";
-import type { Site } from "../../../inventory/site";
+import { parseStatus, showStatus } from "#commands/status/command";
+import { renderReport } from "#commands/status/render";
+import type { Report } from "#commands/status/report";
+import type { Site } from "#inventory/site";
 import { certifiedFor } from "../../support/certificate";
 import { inventories, siteOf, stackDocument } from "../../support/stacks";
 import {
@@ -227,7 +227,7 @@ test.each([
   [{ except: ["/api"] }, "401", "1 of 1 web app answering", 0],
   [{ except: ["/api"] }, "503", "0 of 1 web app answering", 1],
 ])("a private web app with the login %j and the status %s: %s", (login, code, summary, count) => {
-  const pages = fullSite.web!.pages!.map((it) => ({ ...it, ...(login && { login }) }));
+  const pages = fullSite.web!.pages!.map((webApp) => ({ ...webApp, ...(login && { login }) }));
   const facts = {
     [WEB_APP + (login && "except" in login ? "api" : "")]: page(80, { code }).facts[WEB_APP]!,
   };

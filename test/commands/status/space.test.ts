@@ -1,6 +1,6 @@
 /** What the status says about the modes and sizes of volumes. test/components/volumes/sizes.test.ts runs the hosts' side. */
 import { expect, test } from "vitest";
-import { uncoveredWarnings } from "../../../components/lifecycle/data/coverage";
+import { uncoveredWarnings } from "#components/lifecycle/data/coverage";
 import { siteOf } from "../../support/stacks";
 import {
   ago,
@@ -37,7 +37,7 @@ function siteWith(modes: object = {}, backups: object = {}) {
 
 const names = ["app/db", "app/library", "shop/own"];
 const claims = (facts = {}) =>
-  answer({ claims: names.map((one) => `${one} used`).join("\n"), ...facts });
+  answer({ claims: names.map((name) => `${name} used`).join("\n"), ...facts });
 const local = (facts = {}) => answer({ claims: "app/cache used", ...facts });
 const note = "app/db 9 9\napp/library 5 5\n/srv/home/my%20scans 7 7\n";
 const backup = (facts = {}) =>
@@ -45,7 +45,7 @@ const backup = (facts = {}) =>
 const cluster = objects(
   node("node3"),
   podOf("app", "app"),
-  ...names.map((one) => `PersistentVolumeClaim|${one.replace("/", "|")}|||||||{}`),
+  ...names.map((name) => `PersistentVolumeClaim|${name.replace("/", "|")}|||||||{}`),
 );
 const look = (all: Answers = {}, site = siteWith(), node2: Answers = { local: local() }) =>
   report(
@@ -101,7 +101,7 @@ test("a stop of more than a minute is noted until the advice is followed, which 
 });
 
 test("a volume above its size is a problem, also a local one and a chart's without backups", () => {
-  const sizes = names.map((one) => `${9 * GIB}\t/srv/home/volumes/${one}/data`).join("\n");
+  const sizes = names.map((name) => `${9 * GIB}\t/srv/home/volumes/${name}/data`).join("\n");
   const found = look(
     { claims: claims({ sizes }), "claim sizes": answer({ declared: `app/db 1\nshop/own ${GIB}` }) },
     siteWith(),

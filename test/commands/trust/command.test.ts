@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseTrust } from "../../../commands/trust/command";
+import { parseTrust } from "#commands/trust/command";
 
 const print = `SHA256:${"a".repeat(43)}`;
 

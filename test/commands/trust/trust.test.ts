@@ -3,10 +3,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { parseTrust } from "../../../commands/trust/command";
-import { trust } from "../../../commands/trust/trust";
-import { layers } from "../../../components/layers";
-import { loadSite } from "../../../inventory/load";
+import { parseTrust } from "#commands/trust/command";
+import { trust } from "#commands/trust/trust";
+import { layers } from "#components/layers";
+import { loadSite } from "#inventory/load";
 import { Sshd } from "../../provider/support/sshd";
 import { has } from "../../support/prerequisites";
 

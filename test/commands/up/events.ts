@@ -1,10 +1,10 @@
 /** Events in the engine's format. setup/first-site has those of the real engine. */
-import { parsePreview } from "../../../commands/engine/summary/events";
-import { renderSummary } from "../../../commands/engine/summary/render";
-import { isMapping } from "../../../inventory/is-mapping";
-import { detailedDiff } from "../../../provider/grpc/detailed-diff";
-import { SECRET_SIGNATURE, SIGNATURE_KEY } from "../../../provider/grpc/sentinels";
-import type { Properties } from "../../../provider/kind";
+import { parsePreview } from "#commands/engine/summary/events";
+import { renderSummary } from "#commands/engine/summary/render";
+import { isMapping } from "#inventory/is-mapping";
+import { detailedDiff } from "#provider/grpc/detailed-diff";
+import { SECRET_SIGNATURE, SIGNATURE_KEY } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/kind";
 import type { Recording } from "../../support/record";
 
 const siteType = "croft:index:Datacentre";

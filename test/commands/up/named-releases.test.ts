@@ -1,7 +1,7 @@
 /** The targets of `up RELEASE`, against the resources that the program declares before and after an edit. */
 import { expect, test } from "vitest";
-import { planPartialRun, prerequisiteAdvice } from "../../../commands/up/named-releases";
-import { planFingerprints } from "../../../components/partial-runs";
+import { planPartialRun, prerequisiteAdvice } from "#commands/up/named-releases";
+import { planFingerprints } from "#components/partial-runs/index";
 import { type Document, recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { eventsBetween } from "./events";
 
@@ -36,9 +36,9 @@ function documentWith(releases: object, more: object = {}): Document {
   const [first = ""] = Object.keys(document.hosts);
   const worker = siteOf(document).hosts.find(({ roles }) => roles.includes("worker"))!.name;
   const web = { ...(document["web"] as object), users: ["me"] };
-  const placed = Object.entries(releases).map(([name, one]) => [
+  const placed = Object.entries(releases).map(([name, release]) => [
     name,
-    { ...(one as object), host: worker },
+    { ...(release as object), host: worker },
   ]);
   const backups = { to: `${first}:/srv/backups` };
   const mesh = { ...(document["mesh"] as object), endpoint: "home.example.org" };

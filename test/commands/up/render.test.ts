@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type LastMile, renderLastMile } from "../../../commands/up/render";
+import { type LastMile, renderLastMile } from "#commands/up/render";
 import { smallSite } from "../../inventory/support/small-site";
 
 const working: LastMile = {

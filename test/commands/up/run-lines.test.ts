@@ -1,8 +1,8 @@
 /** The lines of a run. applications/failures has the events of the real engine. */
 import type { EngineEvent } from "@pulumi/pulumi/automation";
 import { expect, test } from "vitest";
-import { RunLines } from "../../../commands/engine/summary/run-lines";
-import { loadDescribers } from "../../../components/describers";
+import { RunLines } from "#commands/engine/summary/run-lines";
+import { loadDescribers } from "#components/describers";
 import { about, step } from "./events";
 
 const type = "croft:releases:Releases$croft:releases:ReleaseCheck";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { allowsSummary } from "../../../commands/up/preview";
-import { SIGNATURE_KEY } from "../../../provider/grpc/sentinels";
+import { allowsSummary } from "#commands/up/preview";
+import { SIGNATURE_KEY } from "#provider/grpc/sentinels";
 import { inventories, recordingOf, stackDocument } from "../../support/stacks";
 import { about, eventsBetween, refreshOf, step, summary } from "./events";
 

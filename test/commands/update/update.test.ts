@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { sha256Of } from "../../../artifacts/charts";
+import { sha256Of } from "#artifacts/charts";
 import { freePorts } from "../../support/free-ports";
 import { has } from "../../support/prerequisites";
 import { PrivateRegistry } from "../../support/private-registry";

@@ -1,7 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { type NewVersion, writeVersions } from "../../../commands/update/write-versions";
+import { type NewVersion, writeVersions } from "#commands/update/write-versions";
 import { imageRow, VersionsProject } from "../../support/versions-project";
 
 const repository = "docker.io/library/mariadb";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { checkScriptPath, clockScriptPath } from "../../../components/backups/live/places";
-import { renderBackupScript } from "../../../components/backups/render";
+import { checkScriptPath, clockScriptPath } from "#components/backups/live/places";
+import { renderBackupScript } from "#components/backups/render";
 import { access } from "../../provider/support/world";
 import { scriptFrom } from "../../support/scripts";
 import { StandInHost } from "../kubernetes/stand-in-host";

@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { kind } from "../../../components/backups/kinds/host-backup/kind";
-import { planBackups, stateBackupPlan } from "../../../components/backups/plan";
-import { planReleaseBackups } from "../../../components/backups/plan-releases";
+import { kind } from "#components/backups/kinds/host-backup/kind";
+import { planBackups, stateBackupPlan } from "#components/backups/plan";
+import { planReleaseBackups } from "#components/backups/plan-releases";
 import {
   renderBorgmatic,
   renderKeyOptions,
   renderKnownHosts,
   renderSsh,
   renderUnit,
-} from "../../../components/backups/render";
-import type { Backups } from "../../../components/backups/schema";
-import { planHost } from "../../../components/host/plan";
-import { layers } from "../../../components/layers";
-import { planContainers } from "../../../components/releases/containers/containers";
-import type { Site } from "../../../inventory/site";
+} from "#components/backups/render";
+import type { Backups } from "#components/backups/schema";
+import { planHost } from "#components/host/plan";
+import { layers } from "#components/layers";
+import { planContainers } from "#components/releases/containers/containers";
+import type { Site } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf, secretsOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
@@ -136,10 +136,12 @@ test("an external server gets a key of each host", async () => {
   expect(renderSsh(plan!)).toMatch(/^Host \*\n {2}HostKeyAlias backups\n/);
   const recording = await record(datacentre(elsewhere, "correct horse"));
   expect(recording.of("croft:host:AuthorizedKey")).toEqual([]);
-  const { files } = recording.one("croft:host:Files", "backups-gate1").inputs as { files: object };
+  const { files } = recording.lookUp("croft:host:Files", "backups-gate1").inputs as {
+    files: object;
+  };
   expect(JSON.stringify(files)).toContain("backups ssh-ed25519 BBBB");
   // Broken by: an input that is left out. The provider requires all of them.
-  const backup = recording.one("croft:backups:HostBackup", "backups-gate1");
+  const backup = recording.lookUp("croft:backups:HostBackup", "backups-gate1");
   expect([...new Set([...Object.keys(backup.inputs), ...kind.optional!])].sort()).toEqual(
     Object.keys(kind.onChange).sort(),
   );

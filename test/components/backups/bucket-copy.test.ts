@@ -1,9 +1,9 @@
 /** What `backups.copyTo` adds to a site. copy.test.ts runs the scripts. */
 import { expect, test } from "vitest";
-import { parseRestore } from "../../../commands/restore/command";
-import { parseCopies } from "../../../commands/restore/copies";
-import { kind } from "../../../components/backups/kinds/backup-bucket/kind";
-import { planCopy } from "../../../components/backups/plan-copy";
+import { parseRestore } from "#commands/restore/command";
+import { parseCopies } from "#commands/restore/copies";
+import { kind } from "#components/backups/kinds/backup-bucket/kind";
+import { planCopy } from "#components/backups/plan-copy";
 import { access } from "../../provider/support/world";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf, secretsOf } from "../../support/datacentre";
@@ -24,7 +24,12 @@ const lab = (backups: object) => ({
 test("the copy adds its own resources, a package, an alert, and a repository to each host's key", async () => {
   const inputsOf = async (more: object) => {
     const { resources } = await recordingOf(lab({ to: "node2:/srv/kept", ...more }));
-    return new Map(resources.map((one) => [`${one.type.split(":").at(-1)} ${one.name}`, one]));
+    return new Map(
+      resources.map((resource) => [
+        `${resource.type.split(":").at(-1)} ${resource.name}`,
+        resource,
+      ]),
+    );
   };
   const [without, withCopy] = [await inputsOf({}), await inputsOf({ copyTo })];
   const textOf = (all: typeof without, name: string) => JSON.stringify(all.get(name)?.inputs);

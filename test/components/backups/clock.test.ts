@@ -1,7 +1,7 @@
 /** Backups after a clock was wrong, with the real Borg. `timedatectl` is a stand-in, and archives are dated by hand. */
 import { describe, expect, test } from "vitest";
-import { clockScriptPath } from "../../../components/backups/live/places";
-import { oldestFirst } from "../../../components/lifecycle/data/repositories";
+import { clockScriptPath } from "#components/backups/live/places";
+import { oldestFirst } from "#components/lifecycle/data/repositories";
 import { has } from "../../support/prerequisites";
 import { borgSite } from "../lifecycle/support/borg-site";
 

@@ -2,10 +2,10 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { kind } from "../../../components/backups/kinds/host-backup/kind";
-import { planBackups } from "../../../components/backups/plan";
-import { renderExternalKeyOptions } from "../../../components/backups/render";
-import { sshKey } from "../../../components/backups/live/places";
+import { kind } from "#components/backups/kinds/host-backup/kind";
+import { planBackups } from "#components/backups/plan";
+import { renderExternalKeyOptions } from "#components/backups/render";
+import { sshKey } from "#components/backups/live/places";
 import { Sshd } from "../../provider/support/sshd";
 import { folderWith } from "../../support/contexts";
 import { needs } from "../../support/prerequisites";

@@ -3,8 +3,8 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { kind } from "../../../components/backups/kinds/host-backup/kind";
-import type { HostBackupInputs } from "../../../components/backups/kinds/host-backup/resource";
+import { kind } from "#components/backups/kinds/host-backup/kind";
+import type { HostBackupInputs } from "#components/backups/kinds/host-backup/resource";
 import { access } from "../../provider/support/world";
 import { has } from "../../support/prerequisites";
 import { StandInHost } from "../kubernetes/stand-in-host";

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { kind } from "../../../components/backups/kinds/host-backup/kind";
+import { kind } from "#components/backups/kinds/host-backup/kind";
 import { access } from "../../provider/support/world";
 import { has } from "../../support/prerequisites";
 import { StandInHost } from "../kubernetes/stand-in-host";

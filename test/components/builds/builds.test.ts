@@ -1,19 +1,16 @@
 /** The resources of a site with builds, and what their preview refuses. test/lab/builds/builder runs them. */
 import { describe, expect, test } from "vitest";
-import { statedIn, versionsOf, wantedRows } from "../../../artifacts/stated";
-import { partsNamed, partsOf } from "../../../commands/release-versions";
-import {
-  buildOptions,
-  renderRegistries,
-} from "../../../components/builds/kinds/built-images/options";
-import { kind } from "../../../components/builds/kinds/built-images/kind";
-import type { BuiltImagesInputs } from "../../../components/builds/kinds/built-images/resource";
-import { readContext } from "../../../components/builds/live/context";
-import { missingBuilds } from "../../../components/builds/missing";
-import { prepareBuilds } from "../../../components/builds/prepare";
-import { buildOf } from "../../../components/releases/schema/build";
-import { buildsArtifactFaults } from "../../../components/builds/plan";
-import { withoutAccess } from "../../../provider/address-book";
+import { statedIn, versionsOf, wantedRows } from "#artifacts/stated";
+import { partsNamed, partsOf } from "#commands/release-versions";
+import { buildOptions, renderRegistries } from "#components/builds/kinds/built-images/options";
+import { kind } from "#components/builds/kinds/built-images/kind";
+import type { BuiltImagesInputs } from "#components/builds/kinds/built-images/resource";
+import { readContext } from "#components/builds/live/context";
+import { missingBuilds } from "#components/builds/missing";
+import { prepareBuilds } from "#components/builds/prepare";
+import { buildOf } from "#components/releases/schema/build";
+import { buildsArtifactFaults } from "#components/builds/plan";
+import { withoutAccess } from "#provider/address-book";
 import { everyArtifact } from "../../support/artifacts";
 import { folderWith } from "../../support/contexts";
 import { ancestors, difference } from "../../support/graph";
@@ -49,7 +46,7 @@ kubernetes: { version: v1.36.8, containerd: 2.2.0, parallelReleases: 2 }
 }
 
 const imageOf = async (document: ReturnType<typeof inventory>) =>
-  (await recordingOf(document)).one(kind.type, "releases-toy")
+  (await recordingOf(document)).lookUp(kind.type, "releases-toy")
     .inputs as unknown as BuiltImagesInputs;
 
 test("one worker of each architecture builds, for the workers that may run the pod", async () => {
@@ -87,12 +84,14 @@ test("only builders get packages, and a site without builds gets nothing", () =>
 test("only its own release waits for a build, and the removal of old images for that", async () => {
   const { resources } = await recordingOf(inventory({ build: first }));
   const waitingFor = (label: string) =>
-    [...ancestors(resources)].flatMap(([one, before]) => (before.has(label) ? one : [])).sort();
+    [...ancestors(resources)]
+      .flatMap(([resource, before]) => (before.has(label) ? resource : []))
+      .sort();
   const removals = ["croft:builds:KeptImages builds-a", "croft:builds:KeptImages builds-c"];
   expect(waitingFor(`${helm} releases-toy`)).toEqual(expect.arrayContaining(removals));
   const waiting = waitingFor(`${kind.type} releases-toy`);
   expect(waiting).toContain("croft:releases:ReleaseObjects releases-toy");
-  expect(waiting.filter((it) => it.includes("other"))).toEqual([]);
+  expect(waiting.filter((resource) => resource.includes("other"))).toEqual([]);
 });
 
 test("an edit changes the image and its release, and nothing on the hosts", async () => {
@@ -100,12 +99,10 @@ test("an edit changes the image and its release, and nothing on the hosts", asyn
   const after = await recordingOf(inventory({ build: edited }));
   const { changed, ...rest } = difference(before.resources, after.resources);
   expect(rest).toEqual({ added: [], removed: [], edges: {} });
-  expect([...new Set(Object.keys(changed).map((it) => it.split(" ")[1]))].sort()).toEqual([
-    "builds-a",
-    "builds-c",
-    "releases-toy",
-  ]);
-  expect(before.one(helm, "releases-toy").inputs["values"]).toMatchObject({
+  expect(
+    [...new Set(Object.keys(changed).map((resource) => resource.split(" ")[1]))].sort(),
+  ).toEqual(["builds-a", "builds-c", "releases-toy"]);
+  expect(before.lookUp(helm, "releases-toy").inputs["values"]).toMatchObject({
     pods: { toy: { programs: { toy: { image: `builds.croft.internal/toy/toy:${tag}` } } } },
   });
 });
@@ -134,10 +131,10 @@ test("an edit is an upgrade, whose backup waits for the build", async () => {
   const backups = { to: "d:/srv/backups", folders: ["/etc"], releases: { toy: {} } };
   const volumes = { "/data": { size: "1Gi", local: true } };
   const recording = await recordingOf(inventory({ build: first, host: "a", volumes }, { backups }));
-  const objects = recording.one("croft:releases:ReleaseObjects", "releases-toy");
+  const objects = recording.lookUp("croft:releases:ReleaseObjects", "releases-toy");
   expect(objects.inputs["versions"]).toEqual({ toy: `builds.croft.internal/toy/toy:${tag}` });
   expect(objects.dependsOn).toContain(`${kind.type} releases-toy`);
-  expect(recording.one("croft:builds:KeptImages", "builds-a").dependsOn).toContain(
+  expect(recording.lookUp("croft:builds:KeptImages", "builds-a").dependsOn).toContain(
     "croft:releases:ReleaseCheck releases-toy",
   );
 });
@@ -220,10 +217,10 @@ test("each builder downloads BuildKit for its architecture before it builds", as
   const recording = await recordingOf(inventory({ build: first }));
   for (const [host, architecture] of Object.entries({ a: "amd64", c: "arm64" })) {
     const url: unknown = expect.stringContaining(`/buildkit-v0.34.2.linux-${architecture}.tar.gz`);
-    expect(recording.one("croft:host:Artifact", `builds-${host}`).inputs).toMatchObject({
+    expect(recording.lookUp("croft:host:Artifact", `builds-${host}`).inputs).toMatchObject({
       downloads: [{ url }],
     });
-    expect(recording.one(kind.type, "releases-toy").dependsOn).toContain(
+    expect(recording.lookUp(kind.type, "releases-toy").dependsOn).toContain(
       `croft:host:Artifact builds-${host}`,
     );
   }
@@ -239,16 +236,16 @@ test.each([
   const site = siteOf(inventory(toy));
   const faults = buildsArtifactFaults(site, { ...everyArtifact(site), lock: [] });
   expect(faults.map(({ path }) => path)).toEqual(
-    wanted.map((one) => `artifacts.buildkit/0.34.2/${one}`),
+    wanted.map((architecture) => `artifacts.buildkit/0.34.2/${architecture}`),
   );
 });
 
 test("a scheduled job runs the image that is built for it", async () => {
   const recording = await recordingOf(inventory({ build: first, schedule: "@daily" }));
-  expect(recording.one(kind.type, "releases-toy").inputs).toMatchObject({
+  expect(recording.lookUp(kind.type, "releases-toy").inputs).toMatchObject({
     builders: { a: { tags } },
   });
-  const values = JSON.stringify(recording.one(helm, "releases-toy").inputs["values"]);
+  const values = JSON.stringify(recording.lookUp(helm, "releases-toy").inputs["values"]);
   expect(values).toContain('"schedule":"@daily"');
   expect(values).toMatch(new RegExp(`"image":"builds\\.croft\\.internal/[^"]+:${tag}"`));
 });

@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import { chmodSync, renameSync, symlinkSync, truncateSync, utimesSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { readContext } from "../../../components/builds/live/context";
-import { Dockerignore } from "../../../components/builds/live/dockerignore";
-import { buildOf } from "../../../components/releases/schema/build";
+import { readContext } from "#components/builds/live/context";
+import { Dockerignore } from "#components/builds/live/dockerignore";
+import { buildOf } from "#components/releases/schema/build";
 import { folderWith, writeFiles } from "../../support/contexts";
 
 const toy = {
@@ -31,19 +31,22 @@ describe("the tag", () => {
   test("never changes for the same content", () => expect(tag).toBe("src-b17df61f36f3"));
 
   test.each<[string, (folder: string) => void]>([
-    ["the time of a file", (it) => utimesSync(join(it, "run.sh"), 1, 1)],
-    ["the umask", (it) => chmodSync(join(it, "run.sh"), 0o664)],
-    ["an ignored file", (it) => writeFiles(it, { "debug.log": "x" })],
-    ["a clone's own files", (it) => writeFiles(it, { ".git/HEAD": "x", "src/.DS_Store": "x" })],
-    ["a pipe", (it) => execFileSync("mkfifo", [join(it, "pipe")])],
+    ["the time of a file", (folder) => utimesSync(join(folder, "run.sh"), 1, 1)],
+    ["the umask", (folder) => chmodSync(join(folder, "run.sh"), 0o664)],
+    ["an ignored file", (folder) => writeFiles(folder, { "debug.log": "x" })],
+    [
+      "a clone's own files",
+      (folder) => writeFiles(folder, { ".git/HEAD": "x", "src/.DS_Store": "x" }),
+    ],
+    ["a pipe", (folder) => execFileSync("mkfifo", [join(folder, "pipe")])],
   ])("does not depend on %s", (_, edit) => expect(after(edit)).toBe(tag));
 
   test.each<[string, (folder: string) => void]>([
-    ["content of the same length", (it) => writeFiles(it, { "src/app.js": "uno" })],
-    ["a new empty file", (it) => writeFiles(it, { new: "" })],
-    ["a name", (it) => renameSync(join(it, "run.sh"), join(it, "run2.sh"))],
-    ["the executable bit", (it) => chmodSync(join(it, "run.sh"), 0o755)],
-    ["a link", (it) => symlinkSync("run.sh", join(it, "start"))],
+    ["content of the same length", (folder) => writeFiles(folder, { "src/app.js": "uno" })],
+    ["a new empty file", (folder) => writeFiles(folder, { new: "" })],
+    ["a name", (folder) => renameSync(join(folder, "run.sh"), join(folder, "run2.sh"))],
+    ["the executable bit", (folder) => chmodSync(join(folder, "run.sh"), 0o755)],
+    ["a link", (folder) => symlinkSync("run.sh", join(folder, "start"))],
   ])("changes with %s", (_, edit) => expect(after(edit)).not.toBe(tag));
 
   test.each([{ args: { A: 1 } }, { target: "one" }, { dockerfile: "run.sh" }])(
@@ -52,10 +55,10 @@ describe("the tag", () => {
   );
 
   test("changes with a Dockerfile that is ignored", () => {
-    const [one, other] = ["FROM a", "FROM b"].map((Dockerfile) =>
+    const [first, second] = ["FROM a", "FROM b"].map((Dockerfile) =>
       read(folderWith({ Dockerfile, ".dockerignore": "Dockerfile" })),
     );
-    expect(one!.tag).not.toBe(other!.tag);
+    expect(first!.tag).not.toBe(second!.tag);
   });
 });
 
@@ -76,7 +79,7 @@ describe(".dockerignore", () => {
 
   test("an excluded folder is opened only if an exception may lie in it", () => {
     const rules = new Dockerignore("data\nlib\n!lib/keep\n!*.md\n");
-    expect(["data", "lib"].filter((it) => rules.mayIncludeBelow(it))).toEqual(["lib"]);
+    expect(["data", "lib"].filter((name) => rules.mayIncludeBelow(name))).toEqual(["lib"]);
   });
 
   test("that of the Dockerfile counts before the folder's, and podman's without both", () => {

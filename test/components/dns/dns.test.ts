@@ -3,11 +3,11 @@
  * tested in the lab.
  */
 import { expect, test } from "vitest";
-import { planDns } from "../../../components/dns/plan";
-import { renderDnsmasq, renderDnsUnit } from "../../../components/dns/render";
-import { forwardedTo } from "../../../components/dns/forwarding";
-import { planCluster } from "../../../components/kubernetes/plan";
-import type { Host, Site } from "../../../inventory/site";
+import { planDns } from "#components/dns/plan";
+import { renderDnsmasq, renderDnsUnit } from "#components/dns/render";
+import { forwardedTo } from "#components/dns/forwarding";
+import { planCluster } from "#components/kubernetes/plan";
+import type { Host, Site } from "#inventory/site";
 import { ancestors, difference } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
 import { recordingOf, stackDocument } from "../../support/stacks";
@@ -94,7 +94,9 @@ test.each<[string, Partial<Site>, string]>([
 
 test("named hosts and upstreams replace Croft's choice and the router", () => {
   const plan = planDns(siteWith({ dns: { hosts: ["node2"], upstream: ["192.0.2.53"] } }))!;
-  const lines = plan.servers.flatMap((it) => renderDnsmasq(plan, it).match(/^\S+=[\d]+\..*/gm));
+  const lines = plan.servers.flatMap((server) =>
+    renderDnsmasq(plan, server).match(/^\S+=[\d]+\..*/gm),
+  );
   expect(lines).toEqual([
     "listen-address=192.0.2.22",
     "listen-address=10.9.8.22",
@@ -120,7 +122,7 @@ test("`dns` changes two hosts, one after another, and then CoreDNS", async () =>
   const { added, changed } = difference(before.resources, resources);
   expect(added).toEqual([
     "croft:dns:NameServers dns",
-    ...[first, second].flatMap((it) => [it, `${it}.peers`]),
+    ...[first, second].flatMap((server) => [server, `${server}.peers`]),
   ]);
   expect(changed).toEqual({
     "croft:host:Files gate": ["files"],

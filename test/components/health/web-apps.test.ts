@@ -1,8 +1,8 @@
 /** Which requests count as "down". Real requests are made in test/commands/status/survey.test.ts. */
 import { expect, test } from "vitest";
-import { reportOf } from "../../../commands/status/report";
-import { healthProblems } from "../../../components/health/check";
-import type { Site } from "../../../inventory/site";
+import { reportOf } from "#commands/status/report";
+import { healthProblems } from "#components/health/check";
+import type { Site } from "#inventory/site";
 import {
   answer,
   fullSite,

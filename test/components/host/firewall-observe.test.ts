@@ -1,8 +1,8 @@
 /** How a read interprets nft's output. That nft prints it is shown on machines. */
 import { expect, test } from "vitest";
-import { observe } from "../../../components/host/kinds/firewall/kind";
-import type { FirewallInputs } from "../../../components/host/kinds/firewall/resource";
-import { renderFile, unitText } from "../../../components/host/kinds/firewall/shell";
+import { observe } from "#components/host/kinds/firewall/kind";
+import type { FirewallInputs } from "#components/host/kinds/firewall/resource";
+import { renderFile, unitText } from "#components/host/kinds/firewall/shell";
 import { access } from "../../provider/support/world";
 
 const declared: FirewallInputs = { access, rules: "\tchain outside {\n\t}\n", atBoot: true };

@@ -2,11 +2,11 @@
  * What a host that faces the internet accepts. That nft loads these rules, and that they hold, is tested on machines.
  */
 import { expect, test } from "vitest";
-import { renderFirewall } from "../../../components/host/firewall";
-import { planHost } from "../../../components/host/plan";
-import { layers } from "../../../components/layers";
-import { apiForWorkstation } from "../../../components/api-endpoint";
-import type { Host, Site } from "../../../inventory/site";
+import { renderFirewall } from "#components/host/firewall";
+import { planHost } from "#components/host/plan";
+import { layers } from "#components/layers";
+import { apiForWorkstation } from "#components/api-endpoint";
+import type { Host, Site } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
@@ -101,8 +101,8 @@ test("the workstation uses a control plane at home, or else one through the mesh
 
 const twoBalancers = (first: Partial<Host>, second: Partial<Host> = {}): Site => {
   const site = smallSite();
-  const [one, two, ...others] = site.hosts;
-  return { ...site, hosts: [{ ...one!, ...first }, { ...two!, ...second }, ...others] };
+  const [host, two, ...others] = site.hosts;
+  return { ...site, hosts: [{ ...host!, ...first }, { ...two!, ...second }, ...others] };
 };
 const gate = smallSite().hosts[0]!;
 
@@ -141,8 +141,8 @@ test.each<[string, Partial<Host>, Partial<Host>, string]>([
     "10.9.8.11",
   ],
 ])("the API behind balancers on the internet, if %s", (_, first, second, expectedHost) => {
-  const [one, two, node1, node2] = smallSite().hosts;
-  const balancers = [one!, two!].map((it): Host => ({ ...it, facing: "internet" }));
+  const [host, two, node1, node2] = smallSite().hosts;
+  const balancers = [host!, two!].map((host): Host => ({ ...host, facing: "internet" }));
   const site = smallSite({
     hosts: [...balancers, { ...node1!, ...first }, { ...node2!, ...second }],
   });
@@ -151,8 +151,8 @@ test.each<[string, Partial<Host>, Partial<Host>, string]>([
 
 // Broken by: the address at home, which only the jump host can reach.
 test("a control plane that is only reached through a jump host serves the workstation through the mesh", () => {
-  const [one, , node1] = smallSite().hosts;
-  const jump: Host = { ...one!, roles: [] };
+  const [host, , node1] = smallSite().hosts;
+  const jump: Host = { ...host!, roles: [] };
   const site = smallSite({ hosts: [jump, { ...node1!, jump, behind: "home" }] });
   expect(apiForWorkstation(site)).toEqual({ server: "https://10.9.8.21:6443" });
 });
@@ -164,7 +164,7 @@ test("a balancer at home is skipped if it is behind a jump host", () =>
 
 test("if all hosts face the internet, the workstation uses the mesh", () => {
   const site = smallSite();
-  const hosts = site.hosts.map((it): Host => ({ ...it, facing: "internet" }));
+  const hosts = site.hosts.map((host): Host => ({ ...host, facing: "internet" }));
   expect(apiForWorkstation({ ...site, hosts })).toEqual({ server: "https://10.9.8.11:6443" });
 });
 

@@ -1,11 +1,11 @@
 /** One host: its plan, its files and its part of the graph. */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { ManagedHost } from "../../../components/host/managed-host";
-import { planHost } from "../../../components/host/plan";
-import { renderChrony, renderHosts } from "../../../components/host/render";
-import { layers } from "../../../components/layers";
-import type { Host, Role, Site } from "../../../inventory/site";
+import { ManagedHost } from "#components/host/managed-host";
+import { planHost } from "#components/host/plan";
+import { renderChrony, renderHosts } from "#components/host/render";
+import { layers } from "#components/layers";
+import type { Host, Role, Site } from "#inventory/site";
 import { golden } from "../../support/golden";
 import { record } from "../../support/record";
 import { host, smallSite } from "../../support/site";
@@ -143,7 +143,9 @@ test("one more balancer does not change the order of the others", () => {
 test("balancers on the internet do not stand between nodes at home and their API", () => {
   const facing = (away: readonly string[]) =>
     smallSite({
-      hosts: site.hosts.map((it) => (away.includes(it.name) ? { ...it, facing: "internet" } : it)),
+      hosts: site.hosts.map((host) =>
+        away.includes(host.name) ? { ...host, facing: "internet" } : host,
+      ),
     });
   const addresses = (...away: readonly string[]) => api(facing(away), node1!).sort();
   expect(addresses("gate1", "gate2")).toEqual(["10.9.8.21", "10.9.8.22"]);

@@ -3,8 +3,8 @@
  * test/lab.
  */
 import { expect, test } from "vitest";
-import { kind, WITHOUT_VXLAN } from "../../../components/host/kinds/kernel/kind";
-import { liveModules, liveParameters } from "../../../components/host/kinds/kernel/live";
+import { kind, WITHOUT_VXLAN } from "#components/host/kinds/kernel/kind";
+import { liveModules, liveParameters } from "#components/host/kinds/kernel/live";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { needs } from "../../support/prerequisites";

@@ -9,12 +9,12 @@ import {
   machineFaults,
   machineWarnings,
   renamingFaults,
-} from "../../../components/host/kinds/machine/facts";
-import { kind } from "../../../components/host/kinds/machine/kind";
-import type { MachineInputs } from "../../../components/host/kinds/machine/resource";
-import { KEEP_HOSTS_FILE, READ } from "../../../components/host/kinds/machine/shell";
-import { sentenceOf } from "../../../provider/description";
-import type { HostSession } from "../../../provider/ssh/host-session";
+} from "#components/host/kinds/machine/facts";
+import { kind } from "#components/host/kinds/machine/kind";
+import type { MachineInputs } from "#components/host/kinds/machine/resource";
+import { KEEP_HOSTS_FILE, READ } from "#components/host/kinds/machine/shell";
+import { sentenceOf } from "#provider/description";
+import type { HostSession } from "#provider/ssh/host-session";
 import { FakeSession, type Hosts } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { openSession } from "../../provider/support/sessions";
@@ -251,15 +251,15 @@ describe.runIf(has("sshd"))("Machine on a real host", () => {
     "two names for one disk are refused, even if one links to the other",
     () =>
       inFolder(async (folder) => {
-        const [one, other] = [join(folder, "ata-one"), join(folder, "wwn-one")];
-        symlinkSync(block!, one);
-        symlinkSync(one, other);
-        const twice = { ...declared, disks: [one, other] };
-        expect((await kind.read(session, twice))?.inputs.disks).toEqual([one, other]);
+        const [first, second] = [join(folder, "ata-one"), join(folder, "wwn-one")];
+        symlinkSync(block!, first);
+        symlinkSync(first, second);
+        const twice = { ...declared, disks: [first, second] };
+        expect((await kind.read(session, twice))?.inputs.disks).toEqual([first, second]);
         expect((await kind.refuse!(session, twice)).join("\n")).toContain(
-          `has one disk under two names, ${one} and ${other}: keep one of them`,
+          `has one disk under two names, ${first} and ${second}: keep one of them`,
         );
-        const once = await kind.refuse!(session, { ...declared, disks: [other] });
+        const once = await kind.refuse!(session, { ...declared, disks: [second] });
         expect(once.join("\n")).not.toContain("disk");
       }),
   );

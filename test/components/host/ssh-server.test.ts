@@ -6,7 +6,7 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { sshServer } from "../../../components/host/kinds/machine/ssh-server";
+import { sshServer } from "#components/host/kinds/machine/ssh-server";
 import { access } from "../../provider/support/world";
 import { scriptFrom } from "../../support/scripts";
 import { StandInHost } from "../kubernetes/stand-in-host";

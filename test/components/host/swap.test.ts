@@ -1,6 +1,6 @@
 /** What would bring swap back at boot. That it is switched off is shown on hosts. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/host/kinds/swap/kind";
+import { kind } from "#components/host/kinds/swap/kind";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { access } from "../../provider/support/world";
 

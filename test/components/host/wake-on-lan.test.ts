@@ -1,9 +1,9 @@
 /** How Linux is configured so that a machine wakes, with a stand-in for ethtool. No real card has woken one. */
 import { expect, test } from "vitest";
-import { POWER_OFF, shutDown } from "../../../components/power/switch";
-import { prepareHost } from "../../../components/host/prepare";
-import { ALLOW_WAKING } from "../../../components/host/wake-on-lan";
-import { wakeOnLan } from "../../../devices/switches";
+import { POWER_OFF, shutDown } from "#components/power/switch";
+import { prepareHost } from "#components/host/prepare";
+import { ALLOW_WAKING } from "#components/host/wake-on-lan";
+import { wakeOnLan } from "#devices/switches";
 import { host, smallSite } from "../../support/site";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";

@@ -1,9 +1,9 @@
 /** How live objects are shown beside declared ones, from kubectl's output. */
 import { expect, test } from "vitest";
-import { planCluster } from "../../../components/kubernetes/plan";
-import { renderFlannel } from "../../../components/kubernetes/render-flannel";
-import { liveObjects } from "../../../components/kubernetes/kinds/kubernetes-addon/difference";
-import { kind } from "../../../components/kubernetes/kinds/kubernetes-addon/kind";
+import { planCluster } from "#components/kubernetes/plan";
+import { renderFlannel } from "#components/kubernetes/render-flannel";
+import { liveObjects } from "#components/kubernetes/kinds/kubernetes-addon/difference";
+import { kind } from "#components/kubernetes/kinds/kubernetes-addon/kind";
 import { golden } from "../../support/golden";
 import { smallSite } from "../../support/site";
 import { access } from "./fake-session";

@@ -18,7 +18,7 @@ const lent = { "example.com/owner": "somebody" };
 
 /** The API's list after an addon has changed from the first into the second. */
 async function turned(made: Addon, now: Addon): Promise<string> {
-  const rest = complete.filter((it) => nameOf(it) !== nameOf(made));
+  const rest = complete.filter((addon) => nameOf(addon) !== nameOf(made));
   return list([...rest, now, await recordOf([...rest, made])]);
 }
 

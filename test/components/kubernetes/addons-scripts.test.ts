@@ -67,7 +67,7 @@ echo "$name$force" >>$host/asked
 async function editedHost(kind: string, message: string): Promise<StandInHost> {
   const service = addon("Service", "kube-dns", { spec: { clusterIP: "10.41.0.11" } });
   const changed = ["Deployment/coredns", "Service/kube-dns"];
-  const rest = complete.filter((it) => !changed.includes(nameOf(it)));
+  const rest = complete.filter((addon) => !changed.includes(nameOf(addon)));
   const found = list([...rest, deployment(0), service, await recordOf(complete)]);
   const commands = { kubectl: refusing(kind, message), curl: "echo ok" };
   return new StandInHost(commands, { ...joined, found });

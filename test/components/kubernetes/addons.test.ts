@@ -3,11 +3,11 @@
  * the lab.
  */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import type { Answer, Script } from "../../../provider/kind";
-import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
-import { joinConfiguration, parts } from "../../../components/kubernetes/live/addons/addon-objects";
-import { recordAddons } from "../../../components/kubernetes/live/addons/addons";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Script } from "#provider/kind";
+import { kind } from "#components/kubernetes/kinds/kubernetes-cluster/kind";
+import { joinConfiguration, parts } from "#components/kubernetes/live/addons/addon-objects";
+import { recordAddons } from "#components/kubernetes/live/addons/addons";
 import { inputs, member, serving } from "./cluster-inputs";
 import { access, FakeSession } from "./fake-session";
 import { type Addon, addon, complete, deployment, list, nameOf, recordOf } from "./kubeadm-addons";
@@ -16,14 +16,14 @@ import { addonsOfA, restoreAddonsOfA } from "./one-control-plane";
 /** What is reported if addons that were created complete have changed into these. */
 async function standing(...changed: readonly Addon[]): Promise<string> {
   const names = changed.map(nameOf);
-  const items = [...complete.filter((it) => !names.includes(nameOf(it))), ...changed];
+  const items = [...complete.filter((addon) => !names.includes(nameOf(addon))), ...changed];
   const found = list([...items, await recordOf(complete)]);
   const session = new FakeSession({ a: { ...member, found }, b: member, c: member });
   return (await kind.read(session, inputs()))!.inputs.addons;
 }
 
 test("missing addons are named, and only those are created again and recorded", async () => {
-  const rest = complete.filter((it) => it.kind !== "DaemonSet");
+  const rest = complete.filter((addon) => addon.kind !== "DaemonSet");
   const found = list([...rest, await recordOf(complete)]);
   const reader = new FakeSession({ a: { ...member, found }, b: member, c: member });
   const live = (await kind.read(reader, inputs()))!.inputs;
@@ -42,7 +42,7 @@ test("an edited addon is reported field by field, and restored as recorded", asy
     "edited: Deployment/coredns spec.replicas: 0, created as 2",
   );
   const found = list([
-    ...complete.filter((it) => it.kind !== "Deployment"),
+    ...complete.filter((addon) => addon.kind !== "Deployment"),
     deployment(0),
     await recordOf(complete),
   ]);
@@ -64,7 +64,7 @@ test("the objects that later joins use are compared and restored too", async () 
   expect(await standing(kubelets(5))).toBe(
     'edited: ConfigMap/kubelet-config data.kubelet: "maxPods: 5\\n", created as "maxPods: 110\\n"',
   );
-  const rest = complete.filter((it) => nameOf(it) !== "ClusterRole/kubeadm:get-nodes");
+  const rest = complete.filter((addon) => nameOf(addon) !== "ClusterRole/kubeadm:get-nodes");
   const found = list([...rest, await recordOf(complete)]);
   const session = new FakeSession({ a: { ...serving, found } });
   await restoreAddonsOfA(session);
@@ -74,7 +74,7 @@ test("the objects that later joins use are compared and restored too", async () 
 // Broken by: recording everything, which would accept whatever somebody has edited until then.
 test("a control plane that uploads its configuration to the cluster records that, and nothing else", async () => {
   const rest = complete.filter(
-    (it) => !["Deployment/coredns", nameOf(kubelets(0))].includes(nameOf(it)),
+    (addon) => !["Deployment/coredns", nameOf(kubelets(0))].includes(nameOf(addon)),
   );
   const now = [...rest, deployment(0), kubelets(200)];
   const session = new FakeSession({ a: { found: list([...now, await recordOf(complete)]) } });
@@ -137,7 +137,7 @@ class Serving extends FakeSession {
 }
 
 test("an adopted cluster gets its missing addons back", async () => {
-  const rest = complete.filter((it) => it.kind !== "Service");
+  const rest = complete.filter((addon) => addon.kind !== "Service");
   const found = list([...rest, await recordOf(complete)]);
   const session = new Serving({ a: { ...member, found }, b: member, c: {} });
   await kind.create(session, inputs());

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import { recordingOf, stackDocument } from "../../support/stacks";
 
 test("the provider adopts objects that exist, and puts edited fields back", async () => {
-  const { one } = await recordingOf(stackDocument("lab"));
-  expect(one("pulumi:providers:kubernetes", "kubernetes").inputs).toMatchObject({
+  const { lookUp } = await recordingOf(stackDocument("lab"));
+  expect(lookUp("pulumi:providers:kubernetes", "kubernetes").inputs).toMatchObject({
     upsertExistingObjects: "true",
     enablePatchForce: "true",
   });

@@ -1,7 +1,7 @@
 /** When a node counts as working. */
 import { expect, test } from "vitest";
-import { liveNode } from "../../../components/kubernetes/live/node/node-read";
-import { awaitNode } from "../../../components/kubernetes/live/node/repairing";
+import { liveNode } from "#components/kubernetes/live/node/node-read";
+import { awaitNode } from "#components/kubernetes/live/node/repairing";
 import { golden } from "../../support/golden";
 import { FakeSession } from "./fake-session";
 import { nodeInputs } from "./node-inputs";
@@ -32,7 +32,7 @@ test("a kubelet that does not stay up is named with its last log lines", async (
   const facts = { node, network: "network", ended: "the kubelet does not run: no such file" };
   await expect(waits(facts)).rejects.toThrow(" s: the kubelet does not run: no such file");
   const patient = { ready: true, seconds: 60 };
-  await expect(waits({ ...facts, hopeless: "yes" }, patient)).rejects.toThrow(
+  await expect(waits({ ...facts, permanent_failure: "yes" }, patient)).rejects.toThrow(
     /^node3: the kubelet does not run: no such file$/,
   );
 });

@@ -5,19 +5,19 @@
 import { X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
-import { uploadConfiguration } from "../../../components/kubernetes/kinds/control-plane/configuring";
-import { restoreAuthorities } from "../../../components/kubernetes/kinds/control-plane/repairing";
-import { renewCertificates } from "../../../components/kubernetes/kinds/control-plane/renewing";
-import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
+import { kind as controlPlane } from "#components/kubernetes/kinds/control-plane/kind";
+import { uploadConfiguration } from "#components/kubernetes/kinds/control-plane/configuring";
+import { restoreAuthorities } from "#components/kubernetes/kinds/control-plane/repairing";
+import { renewCertificates } from "#components/kubernetes/kinds/control-plane/renewing";
+import { kind as worker } from "#components/kubernetes/kinds/worker/kind";
 import {
   certificateExpiries,
   certificateStatus,
   dueCertificates,
   firstExpiry,
-} from "../../../components/kubernetes/live/node/certificates";
-import { renderBootstrap } from "../../../components/kubernetes/live/node/kubeconfig-files";
-import { sha256 } from "../../../provider/text";
+} from "#components/kubernetes/live/node/certificates";
+import { renderBootstrap } from "#components/kubernetes/live/node/kubeconfig-files";
+import { sha256 } from "#provider/text";
 import { certifiedFor } from "../../support/certificate";
 import { golden } from "../../support/golden";
 import { onNode } from "../../support/scripts";

@@ -1,5 +1,5 @@
-import type { ClusterInputs } from "../../../components/kubernetes/kinds/kubernetes-cluster/resource";
-import { sha256 } from "../../../provider/text";
+import type { ClusterInputs } from "#components/kubernetes/kinds/kubernetes-cluster/resource";
+import { sha256 } from "#provider/text";
 import { access } from "./fake-session";
 
 /** PEM of the cluster's certificate authority. */

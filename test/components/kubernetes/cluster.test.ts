@@ -1,7 +1,7 @@
 /** Initialising a cluster: where it is done, and when it must not be. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
-import { sha256 } from "../../../provider/text";
+import { kind } from "#components/kubernetes/kinds/kubernetes-cluster/kind";
+import { sha256 } from "#provider/text";
 import { inputs, member, own } from "./cluster-inputs";
 import { FakeSession, type Hosts } from "./fake-session";
 import { complete, list, recordOf } from "./kubeadm-addons";

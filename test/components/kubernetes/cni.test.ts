@@ -1,6 +1,6 @@
 /** The pod network on a node. The scripts run in the real shell, on stand-in files and commands. */
 import { expect, test } from "vitest";
-import { cniFile, flannelSubnets } from "../../../components/kubernetes/live/network/cni";
+import { cniFile, flannelSubnets } from "#components/kubernetes/live/network/cni";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";

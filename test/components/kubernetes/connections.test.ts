@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import { KubernetesApi } from "../../../components/kubernetes/live/api/api";
+import { KubernetesApi } from "#components/kubernetes/live/api/api";
 
 /** Each client requests its path twice, and closes. The server never answers /silent. */
 async function ask(paths: readonly string[], milliseconds: number) {

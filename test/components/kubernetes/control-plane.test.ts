@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { kind } from "../../../components/kubernetes/kinds/control-plane/kind";
+import { kind } from "#components/kubernetes/kinds/control-plane/kind";
 import { golden } from "../../support/golden";
 import { FakeSession } from "./fake-session";
 import { controlPlaneInputs, running } from "./node-inputs";

@@ -1,15 +1,15 @@
 /** CoreDNS's configuration: kubeadm's own, or the inventory's. What CoreDNS makes of it is tested in the lab. */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import type { Answer } from "../../../provider/kind";
-import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
-import type { ClusterInputs } from "../../../components/kubernetes/kinds/kubernetes-cluster/resource";
+import type { HostAccess } from "#provider/access";
+import type { Answer } from "#provider/kind";
+import { kind } from "#components/kubernetes/kinds/kubernetes-cluster/kind";
+import type { ClusterInputs } from "#components/kubernetes/kinds/kubernetes-cluster/resource";
 import { inputs, member, serving } from "./cluster-inputs";
 import { FakeSession } from "./fake-session";
 import { type Addon, addon, complete, list, nameOf, recordOf } from "./kubeadm-addons";
 
 const corefile = (text: string) => addon("ConfigMap", "coredns", { data: { Corefile: text } });
-const rest = complete.filter((it) => nameOf(it) !== "ConfigMap/coredns");
+const rest = complete.filter((addon) => nameOf(addon) !== "ConfigMap/coredns");
 const declared = (text: string): ClusterInputs => ({ ...inputs(), corefile: text });
 
 /** A cluster whose Corefile was created as "." and is this one now. */

@@ -1,12 +1,12 @@
 /** A CoreDNS replica on each node. That the scheduler and kube-proxy obey is tested in the lab. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
-import { whileReplacingAddons } from "../../../components/kubernetes/live/addons/addons";
+import { kind } from "#components/kubernetes/kinds/kubernetes-cluster/kind";
+import { whileReplacingAddons } from "#components/kubernetes/live/addons/addons";
 import {
   type DnsPlacement,
   preferringSameNode,
   withPlacement,
-} from "../../../components/kubernetes/live/addons/dns";
+} from "#components/kubernetes/live/addons/dns";
 import { inputs, member, serving } from "./cluster-inputs";
 import { access, FakeSession } from "./fake-session";
 import { type Addon, complete, list, nameOf, recordOf } from "./kubeadm-addons";

@@ -1,10 +1,10 @@
 /** How a control plane names the server that does not run on it. The commands are stand-ins; df prints as coreutils do. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/kubernetes/kinds/control-plane/kind";
-import { gateAfterRepair } from "../../../components/kubernetes/kinds/control-plane/gate";
-import { rejoinEtcd } from "../../../components/kubernetes/kinds/control-plane/rejoining";
-import type { HostAccess } from "../../../provider/access";
-import type { Script } from "../../../provider/kind";
+import { kind } from "#components/kubernetes/kinds/control-plane/kind";
+import { gateAfterRepair } from "#components/kubernetes/kinds/control-plane/gate";
+import { rejoinEtcd } from "#components/kubernetes/kinds/control-plane/rejoining";
+import type { HostAccess } from "#provider/access";
+import type { Script } from "#provider/kind";
 import { golden } from "../../support/golden";
 import { FakeSession } from "./fake-session";
 import { controlPlaneInputs, member, others } from "./node-inputs";

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import type { Answer, RunOptions, Script, Session } from "../../../provider/kind";
+import type { HostAccess } from "#provider/access";
+import type { Answer, RunOptions, Script, Session } from "#provider/kind";
 
 export interface Ran {
   readonly host: string;

@@ -1,9 +1,6 @@
 /** How a node announces the route to its pods. That others use it is shown on hosts. */
 import { expect, test } from "vitest";
-import {
-  announcementOf,
-  wrongAnnotation,
-} from "../../../components/kubernetes/live/network/flannel-node";
+import { announcementOf, wrongAnnotation } from "#components/kubernetes/live/network/flannel-node";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";

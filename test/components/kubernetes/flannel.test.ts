@@ -1,9 +1,9 @@
 /** flannel's manifests for a site. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { planCluster } from "../../../components/kubernetes/plan";
-import { renderFlannel } from "../../../components/kubernetes/render-flannel";
-import type { Site } from "../../../inventory/site";
+import { planCluster } from "#components/kubernetes/plan";
+import { renderFlannel } from "#components/kubernetes/render-flannel";
+import type { Site } from "#inventory/site";
 import { smallSite } from "../../support/site";
 
 /** Its network configuration and tolerations. */

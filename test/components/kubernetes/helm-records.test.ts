@@ -5,7 +5,7 @@ import {
   type Get,
   listRevisions,
   storedRelease,
-} from "../../../components/kubernetes/live/api/helm-records";
+} from "#components/kubernetes/live/api/helm-records";
 
 const secrets = "/api/v1/namespaces/web/secrets";
 const path = `${secrets}/sh.helm.release.v1.visits.v9`;

@@ -1,13 +1,13 @@
 /** What a node's image store reports, and what is pulled. What the store itself does is tested in the lab. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/kubernetes/kinds/images/kind";
+import { kind } from "#components/kubernetes/kinds/images/kind";
 import { access, FakeSession } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 
-const [one, other] = ["1".repeat(64), "2".repeat(64)] as const;
+const [first, second] = ["1".repeat(64), "2".repeat(64)] as const;
 const inputs = {
   access: access("a"),
-  images: { "registry.k8s.io/pause:3.10.2": one, "registry.k8s.io/etcd:3.6.8-0": other },
+  images: { "registry.k8s.io/pause:3.10.2": first, "registry.k8s.io/etcd:3.6.8-0": second },
 };
 /** No process has this ID, which is above the kernel's limit. */
 const nobody = 2 ** 22 + 1;
@@ -18,23 +18,23 @@ function found(...lines: readonly string[]) {
 }
 
 test("images are shown as the store has them: another digest, or none", async () => {
-  const live = await kind.read(found(`registry.k8s.io/pause:3.10.2 ${other} pinned`), inputs);
-  expect(live?.inputs.images).toEqual({ "registry.k8s.io/pause:3.10.2": other });
+  const live = await kind.read(found(`registry.k8s.io/pause:3.10.2 ${second} pinned`), inputs);
+  expect(live?.inputs.images).toEqual({ "registry.k8s.io/pause:3.10.2": second });
 });
 
 test("an unpinned image is shown, since the kubelet may delete it", async () => {
-  const live = await kind.read(found(`registry.k8s.io/pause:3.10.2 ${one} loose`), inputs);
-  expect(live?.inputs.images).toEqual({ "registry.k8s.io/pause:3.10.2": `${one}, not pinned` });
+  const live = await kind.read(found(`registry.k8s.io/pause:3.10.2 ${first} loose`), inputs);
+  expect(live?.inputs.images).toEqual({ "registry.k8s.io/pause:3.10.2": `${first}, not pinned` });
 });
 
 test("other images are ignored", async () => {
   const lines = Object.entries(inputs.images).map(([name, digest]) => `${name} ${digest} pinned`);
-  const live = await kind.read(found(...lines, `docker.io/library/x:1 ${one} loose`), inputs);
+  const live = await kind.read(found(...lines, `docker.io/library/x:1 ${first} loose`), inputs);
   expect(live?.inputs).toEqual(inputs);
 });
 
 test("without images or a store they are missing; a silent store is its service's difference", async () => {
-  expect(await kind.read(found(`docker.io/library/x:1 ${one} pinned`), inputs)).toBe(undefined);
+  expect(await kind.read(found(`docker.io/library/x:1 ${first} pinned`), inputs)).toBe(undefined);
   expect(await kind.read(new FakeSession({ a: {} }), inputs)).toBe(undefined);
   const silent = new FakeSession({ a: { store: "yes" } });
   expect((await kind.read(silent, inputs))?.inputs).toEqual(inputs);
@@ -47,14 +47,14 @@ test("what containerd remembers but its folder has lost is missing, and containe
   const snapshots = "containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs/etcd";
   const blob = (digest: string) =>
     `containerd/io.containerd.content.v1.content/blobs/sha256/${digest}`;
-  const complete = { [meta]: "", [snapshots]: "", [blob(one)]: "", [blob(other)]: "" };
+  const complete = { [meta]: "", [snapshots]: "", [blob(first)]: "", [blob(second)]: "" };
   const list = Object.entries(inputs.images).map(
     ([name, digest]) =>
       `echo ${name} t sha256:${digest} 1 MiB linux/amd64 a=b,io.cri-containerd.pinned=pinned`,
   );
   const ctr = `case "$*" in
 *" images ls"*) echo HEAD; ${list.join("; ")} ;;
-*" containers ls"*) echo ${one} ;;
+*" containers ls"*) echo ${first} ;;
 esac`;
   const systemctl = 'echo "$*" >>"$host/orders"';
   const hostWith = (files: Record<string, string>) => new StandInHost({ ctr, systemctl }, files);
@@ -65,7 +65,7 @@ esac`;
   expect(await seen(hostWith(complete))).toEqual(inputs.images);
   expect(await seen(without(meta))).toBe(undefined);
   expect(await seen(without(snapshots))).toBe(undefined);
-  expect(await seen(without(blob(other)))).toEqual({ "registry.k8s.io/pause:3.10.2": one });
+  expect(await seen(without(blob(second)))).toEqual({ "registry.k8s.io/pause:3.10.2": first });
 
   const reset =
     "-q is-enabled kubelet.service\nstop kubelet.service\n" +
@@ -78,9 +78,9 @@ esac`;
     .filter((line) => !line.includes("containerd"))
     .join("\n");
   for (const [host, orders] of [
-    [hostWith({ ...complete, ...process(one) }), undefined],
-    [without(blob(other)), reset],
-    [hostWith({ ...complete, ...process(other) }), afresh],
+    [hostWith({ ...complete, ...process(first) }), undefined],
+    [without(blob(second)), reset],
+    [hostWith({ ...complete, ...process(second) }), afresh],
   ] as const) {
     await kind.create(host, inputs);
     expect(host.text("orders")).toBe(orders);
@@ -143,10 +143,10 @@ test("only one host at a time restarts its containers", async () => {
 
 test("images that are no longer declared are left to garbage collection", async () => {
   const session = new FakeSession({ a: {} });
-  const news = { ...inputs, images: { "registry.k8s.io/pause:3.10.2": one } };
+  const news = { ...inputs, images: { "registry.k8s.io/pause:3.10.2": first } };
   await kind.update(session, inputs, news, ["images"]);
   expect(session.ran.map(({ script }) => script.vars)).toEqual([
-    { wanted: `registry.k8s.io/pause:3.10.2 ${one}`, reset: "no" },
+    { wanted: `registry.k8s.io/pause:3.10.2 ${first}`, reset: "no" },
     { references: "registry.k8s.io/etcd:3.6.8-0" },
   ]);
 });
@@ -154,8 +154,8 @@ test("images that are no longer declared are left to garbage collection", async 
 test.each([
   ["pause:3.10.2", "is not an image with registry and tag"],
   ["registry.k8s.io/pause", "is not an image with registry and tag"],
-  [`registry.k8s.io/pause@sha256:${one}`, "is not an image with registry and tag"],
+  [`registry.k8s.io/pause@sha256:${first}`, "is not an image with registry and tag"],
 ])("%s %s", (reference, reason) => {
-  const faults = kind.check!({ ...inputs, images: { [reference]: one } });
+  const faults = kind.check!({ ...inputs, images: { [reference]: first } });
   expect(faults.map((fault) => fault.reason)).toEqual([`"${reference}" ${reason}`]);
 });

@@ -1,6 +1,6 @@
 /** kubeadm's addons as an API returns them. None of this is recorded: what a real API returns is tested in the lab. */
-import { objects } from "../../../components/kubernetes/live/addons/addon-objects";
-import { recordAddons } from "../../../components/kubernetes/live/addons/addons";
+import { objects } from "#components/kubernetes/live/addons/addon-objects";
+import { recordAddons } from "#components/kubernetes/live/addons/addons";
 import { access, FakeSession } from "./fake-session";
 
 export interface Addon {
@@ -38,7 +38,8 @@ const telling = [
 /** All objects that are compared, in order. */
 export const complete = objects.map(
   (name) =>
-    telling.find((it) => nameOf(it) === name) ?? addon(...(name.split("/") as [string, string])),
+    telling.find((addon) => nameOf(addon) === name) ??
+    addon(...(name.split("/") as [string, string])),
 );
 
 /** As the API lists them. */

@@ -4,13 +4,13 @@
  */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { restoreKubeconfigs } from "../../../components/kubernetes/kinds/control-plane/repairing";
-import { activeCluster } from "../../../components/kubernetes/live/api/kubeconfig";
+import { restoreKubeconfigs } from "#components/kubernetes/kinds/control-plane/repairing";
+import { activeCluster } from "#components/kubernetes/live/api/kubeconfig";
 import {
   kubeconfigFaults,
   kubeconfigStatus,
   renderKubeletConf,
-} from "../../../components/kubernetes/live/node/kubeconfig-files";
+} from "#components/kubernetes/live/node/kubeconfig-files";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { authority, controlPlaneInputs, nodeInputs } from "./node-inputs";

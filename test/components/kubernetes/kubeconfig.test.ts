@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { activeCluster, credentialsOf } from "../../../components/kubernetes/live/api/kubeconfig";
+import { activeCluster, credentialsOf } from "#components/kubernetes/live/api/kubeconfig";
 
 const base64 = (text: string) => Buffer.from(text).toString("base64");
 

@@ -1,9 +1,9 @@
 /** How a crash-looping kubelet is reported, and what keeps it from starting. systemd's output is as in version 252. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { kind } from "../../../components/kubernetes/kinds/worker/kind";
-import { awaitNode, restartKubelet } from "../../../components/kubernetes/live/node/repairing";
-import { sha256 } from "../../../provider/text";
+import { kind } from "#components/kubernetes/kinds/worker/kind";
+import { awaitNode, restartKubelet } from "#components/kubernetes/live/node/repairing";
+import { sha256 } from "#provider/text";
 import { nodeInputs } from "./node-inputs";
 import { StandInHost } from "./stand-in-host";
 
@@ -52,8 +52,8 @@ test.each<[string, Parameters<typeof hostWith>, string, boolean]>([
 ])("a kubelet %s", async (_, host, state, warned) => {
   const live = await kind.read(hostWith(...host), nodeInputs);
   expect(live?.inputs.kubelet).toBe(`enabled, ${state}`);
-  const matches = live?.warnings?.map((one) =>
-    /^node3: the kubelet does not run: .*_state/.test(one),
+  const matches = live?.warnings?.map((warning) =>
+    /^node3: the kubelet does not run: .*_state/.test(warning),
   );
   expect(matches).toEqual(warned ? [true] : []);
 });

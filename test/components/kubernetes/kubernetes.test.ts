@@ -1,7 +1,7 @@
 /** The cluster's part of the graph. That hosts come up as declared is shown by the lab's tests. */
 import { expect, test } from "vitest";
-import type { Site } from "../../../inventory/site";
-import { isUnknown } from "../../../provider/grpc/sentinels";
+import type { Site } from "#inventory/site";
+import { isUnknown } from "#provider/grpc/sentinels";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { difference, unordered } from "../../support/graph";
@@ -44,9 +44,12 @@ test("workers join in parallel, after all control planes and flannel", async () 
 // Broken by: pulling half a gigabyte of control plane images onto every worker.
 test("a node pulls only the images of its own pods, with the lock file's digests", async () => {
   const worker = host("w1", 41, ["worker"]);
-  const { one } = await graph(smallSite({ hosts: [...nodes("a", "b", "c"), worker] }));
+  const { lookUp } = await graph(smallSite({ hosts: [...nodes("a", "b", "c"), worker] }));
   const images = (node: string) =>
-    one("croft:kubernetes:Images", `kubernetes-${node}`).inputs["images"] as Record<string, string>;
+    lookUp("croft:kubernetes:Images", `kubernetes-${node}`).inputs["images"] as Record<
+      string,
+      string
+    >;
   const names = (node: string) =>
     Object.keys(images(node)).map((reference) => /([^/]+):[^:]+$/.exec(reference)?.[1]);
   const served = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
@@ -61,7 +64,7 @@ test("a node pulls only the images of its own pods, with the lock file's digests
 
 // Broken by: control planes that do not depend on the balancers' servers.
 test("a control plane is removed before its mesh peers and balancer servers", async () => {
-  const { dependsOn } = (await graph()).one(controlPlane, "kubernetes-node2");
+  const { dependsOn } = (await graph()).lookUp(controlPlane, "kubernetes-node2");
   expect(dependsOn.filter((d) => /Server|MeshPeer|ControlPlane/.test(d))).toEqual([
     `${controlPlane} kubernetes-node1`,
     "croft:loadbalancer:Server balancer-gate1.api.node2",
@@ -75,8 +78,8 @@ test("a control plane is removed before its mesh peers and balancer servers", as
 
 test("certificate authorities are secret, and no plain input has a private key", async () => {
   const recording = await graph();
-  const cluster = recording.one("croft:kubernetes:Cluster", "kubernetes");
-  const member = recording.one(controlPlane, "kubernetes-node1");
+  const cluster = recording.lookUp("croft:kubernetes:Cluster", "kubernetes");
+  const member = recording.lookUp(controlPlane, "kubernetes-node1");
   expect(cluster.secrets).toEqual(["authorities"]);
   expect(member.secrets).toEqual(["authorities"]);
   expect(Object.keys(member.inputs["authorities"] as object).sort()).toEqual([
@@ -121,16 +124,16 @@ test("administrators' certificates are renewed in their last 450 days, CAs never
 test("releases are managed as super-administrator, and people get an administrator's kubeconfig", async () => {
   const artifacts = everyArtifact(site);
   const datacentre = () => datacentreOf("small", { site, artifacts }).outputs;
-  const { one, outputs } = await record(datacentre);
+  const { lookUp, outputs } = await record(datacentre);
   const subject = (name: string) =>
-    one("tls:index/certRequest:CertRequest", name).inputs["subject"];
+    lookUp("tls:index/certRequest:CertRequest", name).inputs["subject"];
   const holds = (kubeconfig: unknown, name: string) =>
     String(kubeconfig).includes(Buffer.from(pem("CERTIFICATE", name)).toString("base64"));
   const [own, people] = ["kubernetes-super-administrator", "kubernetes-administrator"] as const;
   expect(subject(own)).toMatchObject({ organization: "system:masters" });
   expect(subject(people)).toMatchObject({ organization: "kubeadm:cluster-admins" });
   expect(holds(outputs["kubeconfig"], people)).toBe(true);
-  const { kubeconfig } = one("pulumi:providers:kubernetes", "kubernetes").inputs;
+  const { kubeconfig } = lookUp("pulumi:providers:kubernetes", "kubernetes").inputs;
   expect(holds(kubeconfig, own)).toBe(true);
 });
 
@@ -166,7 +169,7 @@ test("an upgrade installs the new binaries beside the old, and changes each node
       [`${controlPlane} kubernetes-node2`]: ["configuration", "version"],
     },
   });
-  const { downloads } = after.one("croft:host:Artifact", "kubernetes-node1-v1.36.4").inputs as {
+  const { downloads } = after.lookUp("croft:host:Artifact", "kubernetes-node1-v1.36.4").inputs as {
     downloads: { path: string }[];
   };
   expect(downloads.map(({ path }) => path)).toEqual([
@@ -182,8 +185,8 @@ test("who lets a control plane join is unknown until there is a cluster", async 
   const peers = async (missing: string) => {
     const artifacts = everyArtifact(site);
     const program = () => void datacentreOf("small", { site, artifacts });
-    const { one } = await record(program, "test", missing);
-    return one(controlPlane, "kubernetes-node1").inputs["peers"];
+    const { lookUp } = await record(program, "test", missing);
+    return lookUp(controlPlane, "kubernetes-node1").inputs["peers"];
   };
   expect(isUnknown(await peers("croft:kubernetes:Cluster"))).toBe(true);
   expect(await peers("none")).toMatchObject([{ host: "node2" }]);

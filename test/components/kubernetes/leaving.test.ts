@@ -1,8 +1,8 @@
 /** What a control plane does to take another node out. Its scripts run in the real shell, with stand-ins for commands. */
 import { expect, test } from "vitest";
-import type { Session } from "../../../provider/kind";
-import { joinCluster } from "../../../components/kubernetes/live/membership/joining";
-import { leaveCluster } from "../../../components/kubernetes/live/membership/leaving";
+import type { Session } from "#provider/kind";
+import { joinCluster } from "#components/kubernetes/live/membership/joining";
+import { leaveCluster } from "#components/kubernetes/live/membership/leaving";
 import { golden } from "../../support/golden";
 import { FakeSession } from "./fake-session";
 import { member, nodeInputs } from "./node-inputs";

@@ -1,17 +1,13 @@
 /** Joining and leaving: through which host, in which order, and what is refused. The scripts run in the lab's tests. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
-import { foreignMember } from "../../../components/kubernetes/live/inputs";
-import {
-  joinCluster,
-  joinFaults,
-  joinLines,
-} from "../../../components/kubernetes/live/membership/joining";
-import { leaveCluster } from "../../../components/kubernetes/live/membership/leaving";
-import { readyControlPlane } from "../../../components/kubernetes/live/membership/members";
-import { OfflineError } from "../../../provider/ssh/errors";
-import { sha256 } from "../../../provider/text";
+import { kind as controlPlane } from "#components/kubernetes/kinds/control-plane/kind";
+import { foreignMember } from "#components/kubernetes/live/inputs";
+import { joinCluster, joinFaults, joinLines } from "#components/kubernetes/live/membership/joining";
+import { leaveCluster } from "#components/kubernetes/live/membership/leaving";
+import { readyControlPlane } from "#components/kubernetes/live/membership/members";
+import { OfflineError } from "#provider/ssh/errors";
+import { sha256 } from "#provider/text";
 import { golden } from "../../support/golden";
 import { access, FakeSession, type Hosts } from "./fake-session";
 import { authority, controlPlaneInputs, nodeInputs as inputs } from "./node-inputs";

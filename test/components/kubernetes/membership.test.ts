@@ -1,12 +1,12 @@
 /** How a host determines whether it is a member of a cluster. The scripts run in the real shell, on stand-in files. */
 import { expect, test } from "vitest";
-import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
-import { kind as cluster } from "../../../components/kubernetes/kinds/kubernetes-cluster/kind";
-import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
-import { joinFaults } from "../../../components/kubernetes/live/membership/joining";
-import { controlPlaneStatuses } from "../../../components/kubernetes/live/membership/members";
-import { recordMember } from "../../../components/kubernetes/live/node/repairing";
-import { sha256 } from "../../../provider/text";
+import { kind as controlPlane } from "#components/kubernetes/kinds/control-plane/kind";
+import { kind as cluster } from "#components/kubernetes/kinds/kubernetes-cluster/kind";
+import { kind as worker } from "#components/kubernetes/kinds/worker/kind";
+import { joinFaults } from "#components/kubernetes/live/membership/joining";
+import { controlPlaneStatuses } from "#components/kubernetes/live/membership/members";
+import { recordMember } from "#components/kubernetes/live/node/repairing";
+import { sha256 } from "#provider/text";
 import { onNode } from "../../support/scripts";
 import { inputs as clusterInputs } from "./cluster-inputs";
 import { access } from "./fake-session";
@@ -31,7 +31,7 @@ test.each([
   ["a host with an unfinished join", { ...joined, "own/joining": "" }, false],
 ])("whether it is a member: %s", async (_, files, member) => {
   const { found } = await controlPlaneStatuses(host(files), [access("a")]);
-  expect(found.map((one) => one.member)).toEqual([member]);
+  expect(found.map((standing) => standing.member)).toEqual([member]);
 });
 
 // The real cleanup would clear the machine that runs the test.

@@ -2,16 +2,13 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { planHost } from "../../../components/host/plan";
-import { fullNodeWarnings } from "../../../components/kubernetes/live/node/memory";
-import { planCluster } from "../../../components/kubernetes/plan";
-import {
-  renderKubeletFiles,
-  renderKubeletUnit,
-} from "../../../components/kubernetes/render-kubelet";
-import { evictionMiB, reservedMemoryMiB } from "../../../components/kubernetes/reserved-memory";
-import { layers } from "../../../components/layers";
-import type { Role } from "../../../inventory/site";
+import { planHost } from "#components/host/plan";
+import { fullNodeWarnings } from "#components/kubernetes/live/node/memory";
+import { planCluster } from "#components/kubernetes/plan";
+import { renderKubeletFiles, renderKubeletUnit } from "#components/kubernetes/render-kubelet";
+import { evictionMiB, reservedMemoryMiB } from "#components/kubernetes/reserved-memory";
+import { layers } from "#components/layers";
+import type { Role } from "#inventory/site";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { FakeSession } from "./fake-session";
 import { nodeInputs } from "./node-inputs";

@@ -2,12 +2,12 @@
  * Which of a node's files are checked and repaired as a whole. The scripts run in the real shell, on stand-in files.
  */
 import { expect, test } from "vitest";
-import { restoreManifests } from "../../../components/kubernetes/kinds/control-plane/repairing";
+import { restoreManifests } from "#components/kubernetes/kinds/control-plane/repairing";
 import {
   kubeletFilesStatus,
   staticPods,
   permissionsStatus,
-} from "../../../components/kubernetes/live/node/node-files";
+} from "#components/kubernetes/live/node/node-files";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
 import { controlPlaneInputs } from "./node-inputs";

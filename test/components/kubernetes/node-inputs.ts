@@ -1,6 +1,6 @@
-import type { ControlPlaneInputs } from "../../../components/kubernetes/kinds/control-plane/resource";
-import { type NodeInputs, settled } from "../../../components/kubernetes/live/inputs";
-import { sha256 } from "../../../provider/text";
+import type { ControlPlaneInputs } from "#components/kubernetes/kinds/control-plane/resource";
+import { type NodeInputs, settled } from "#components/kubernetes/live/inputs";
+import { sha256 } from "#provider/text";
 import { golden } from "../../support/golden";
 import { access, type Hosts } from "./fake-session";
 

@@ -8,13 +8,13 @@ import {
   type EtcdMember,
   parseMembers,
   pauseFault,
-} from "../../../components/kubernetes/live/etcd/etcd";
+} from "#components/kubernetes/live/etcd/etcd";
 import {
   labelChanges,
   managedLabels,
   parseNode,
   taintChanges,
-} from "../../../components/kubernetes/live/node/node-object";
+} from "#components/kubernetes/live/node/node-object";
 import { golden } from "../../support/golden";
 
 test("taints that Kubernetes sets by itself are no difference, a cordon is", () => {

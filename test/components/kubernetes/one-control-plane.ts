@@ -1,6 +1,6 @@
-import type { Reader, Session } from "../../../provider/kind";
-import { addonsStatus, restoreAddons } from "../../../components/kubernetes/live/addons/addons";
-import type { Dns } from "../../../components/kubernetes/live/addons/dns";
+import type { Reader, Session } from "#provider/kind";
+import { addonsStatus, restoreAddons } from "#components/kubernetes/live/addons/addons";
+import type { Dns } from "#components/kubernetes/live/addons/dns";
 import { access } from "./fake-session";
 
 /** The cluster's DNS as kubeadm creates it. */

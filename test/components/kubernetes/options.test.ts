@@ -1,13 +1,13 @@
 /** Hardening and the owner's options. What the real servers make of them is in the lab's cluster/hardening and cluster/cluster-options. */
 import { expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
-import { renderApiServerFiles } from "../../../components/kubernetes/hardening";
-import { encryptionFaults } from "../../../components/kubernetes/kinds/control-plane/configuring";
-import { kind as encryptedSecrets } from "../../../components/kubernetes/kinds/encrypted-secrets/kind";
-import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
-import { type ClusterPlan, planCluster } from "../../../components/kubernetes/plan";
-import { renderKubeadm } from "../../../components/kubernetes/render-kubeadm";
-import { renderKubeletOptions } from "../../../components/kubernetes/render-kubelet";
+import { renderApiServerFiles } from "#components/kubernetes/hardening";
+import { encryptionFaults } from "#components/kubernetes/kinds/control-plane/configuring";
+import { kind as encryptedSecrets } from "#components/kubernetes/kinds/encrypted-secrets/kind";
+import { kind as worker } from "#components/kubernetes/kinds/worker/kind";
+import { type ClusterPlan, planCluster } from "#components/kubernetes/plan";
+import { renderKubeadm } from "#components/kubernetes/render-kubeadm";
+import { renderKubeletOptions } from "#components/kubernetes/render-kubelet";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { access, FakeSession } from "./fake-session";
 import { controlPlaneInputs, nodeInputs } from "./node-inputs";

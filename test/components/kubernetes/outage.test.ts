@@ -3,8 +3,8 @@
  * etcd then comes back is shown on machines.
  */
 import { expect, test } from "vitest";
-import { isOutage } from "../../../components/kubernetes/kinds/control-plane/gate";
-import { rejoinEtcd } from "../../../components/kubernetes/kinds/control-plane/rejoining";
+import { isOutage } from "#components/kubernetes/kinds/control-plane/gate";
+import { rejoinEtcd } from "#components/kubernetes/kinds/control-plane/rejoining";
 import { golden } from "../../support/golden";
 import { FakeSession } from "./fake-session";
 import { controlPlaneInputs, others } from "./node-inputs";
@@ -43,7 +43,7 @@ test.each([
 // Broken by: waiting for a promotion that nobody requests.
 test("a member that was left a learner is promoted", async () => {
   const json = JSON.parse(serving.list) as { members: { name: string; isLearner?: boolean }[] };
-  for (const one of json.members) if (one.name === "node3") one.isLearner = true;
+  for (const member of json.members) if (member.name === "node3") member.isLearner = true;
   const list = JSON.stringify(json);
   const session = new FakeSession({
     node1: { ...serving, list, stdout: others },

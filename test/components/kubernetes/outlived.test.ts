@@ -1,9 +1,9 @@
 /** Pods that are older than their service account: how the API's lists are read, and which pods are recreated. */
 import { expect, test } from "vitest";
-import { workloadsOf } from "../../../components/kubernetes/kinds/kubernetes-addon/kind";
-import { outlivedPods, restartOutlived } from "../../../components/kubernetes/live/pods/outlived";
-import type { HostAccess } from "../../../provider/access";
-import type { Script } from "../../../provider/kind";
+import { workloadsOf } from "#components/kubernetes/kinds/kubernetes-addon/kind";
+import { outlivedPods, restartOutlived } from "#components/kubernetes/live/pods/outlived";
+import type { HostAccess } from "#provider/access";
+import type { Script } from "#provider/kind";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 

@@ -1,6 +1,6 @@
 /** Which pods a preview warns of, and with which message. The lists are as kubectl prints them. */
 import { expect, test } from "vitest";
-import { rivalClasses, unreadyPods } from "../../../components/kubernetes/live/pods/pods";
+import { rivalClasses, unreadyPods } from "#components/kubernetes/live/pods/pods";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 

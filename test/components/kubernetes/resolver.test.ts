@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { forgetResolver } from "../../../components/kubernetes/live/addons/resolver";
+import { forgetResolver } from "#components/kubernetes/live/addons/resolver";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 

@@ -3,12 +3,12 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { onTestFinished } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import type { Answer, RunOptions, Script, Session } from "../../../provider/kind";
-import { answerOf } from "../../../provider/ssh/answer";
-import { RemoteError } from "../../../provider/ssh/errors";
-import { FrameReader } from "../../../provider/ssh/frame-reader";
-import { renderProbes, renderRun } from "../../../provider/ssh/script";
+import type { HostAccess } from "#provider/access";
+import type { Answer, RunOptions, Script, Session } from "#provider/kind";
+import { answerOf } from "#provider/ssh/answer";
+import { RemoteError } from "#provider/ssh/errors";
+import { FrameReader } from "#provider/ssh/frame-reader";
+import { renderProbes, renderRun } from "#provider/ssh/script";
 
 /**
  * A folder in place of a node. Scripts run in the real shell, with their files below `etc`, `own`, `data`, `kubelet`,

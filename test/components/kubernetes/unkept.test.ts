@@ -1,10 +1,6 @@
 /** What counts as data outside volumes. The real script reads a bundle as containerd writes it; test/lab/storage/data-rules has real ones. */
 import { describe, expect, test } from "vitest";
-import {
-  findUnkept,
-  isPodOf,
-  type UnkeptSearch,
-} from "../../../components/kubernetes/live/pods/unkept";
+import { findUnkept, isPodOf, type UnkeptSearch } from "#components/kubernetes/live/pods/unkept";
 import { has } from "../../support/prerequisites";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";

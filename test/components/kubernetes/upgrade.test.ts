@@ -3,16 +3,12 @@
  * kubeadm's part is tested in the lab.
  */
 import { expect, test } from "vitest";
-import { kind as controlPlane } from "../../../components/kubernetes/kinds/control-plane/kind";
-import { kind as worker } from "../../../components/kubernetes/kinds/worker/kind";
-import {
-  binaryFolder,
-  binaries,
-  binaryStatus,
-} from "../../../components/kubernetes/live/node/binaries";
-import { upgradeControlPlane } from "../../../components/kubernetes/live/upgrade/upgrading";
-import { Turns } from "../../../components/kubernetes/live/upgrade/turns";
-import { minorSteps, upgradeFaults } from "../../../components/kubernetes/live/upgrade/validate";
+import { kind as controlPlane } from "#components/kubernetes/kinds/control-plane/kind";
+import { kind as worker } from "#components/kubernetes/kinds/worker/kind";
+import { binaryFolder, binaries, binaryStatus } from "#components/kubernetes/live/node/binaries";
+import { upgradeControlPlane } from "#components/kubernetes/live/upgrade/upgrading";
+import { Turns } from "#components/kubernetes/live/upgrade/turns";
+import { minorSteps, upgradeFaults } from "#components/kubernetes/live/upgrade/validate";
 import { golden } from "../../support/golden";
 import { access, begun, FakeSession } from "./fake-session";
 import { controlPlaneInputs, member, nodeInputs, others, running } from "./node-inputs";

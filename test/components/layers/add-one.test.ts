@@ -1,25 +1,25 @@
 import { expect, test, vi } from "vitest";
-import { ManagedHost } from "../../../components/host/managed-host";
-import { planHost } from "../../../components/host/plan";
-import type * as Layers from "../../../components/layers";
-import { layers } from "../../../components/layers";
-import type * as Schema from "../../../components/schema";
-import { inventoryJsonSchema } from "../../../inventory/json-schema";
-import { readSite } from "../../../inventory/read";
-import { renderReference } from "../../../inventory/reference";
-import { isNode } from "../../../inventory/site";
+import { ManagedHost } from "#components/host/managed-host";
+import { planHost } from "#components/host/plan";
+import type * as Layers from "#components/layers";
+import { layers } from "#components/layers";
+import type * as Schema from "#components/schema";
+import { inventoryJsonSchema } from "#inventory/json-schema";
+import { readSite } from "#inventory/read";
+import { renderReference } from "#inventory/reference";
+import { isNode } from "#inventory/site";
 import { base, edited, faultsOf } from "../../inventory/support/base";
 import { record } from "../../support/record";
 import { stackDocument } from "../../support/stacks";
 import { Banner } from "./banner/banner";
 
 // What docs/architecture.md says under "Adding a layer": a folder, and a line in each list.
-vi.mock("../../../components/schema", async (original) => {
+vi.mock("#components/schema", async (original) => {
   const { sections } = await original<typeof Schema>();
   const { bannerSection } = await import("./banner/schema.js");
   return { sections: { ...sections, banner: bannerSection } };
 });
-vi.mock("../../../components/layers", async (original) => {
+vi.mock("#components/layers", async (original) => {
   const { layers } = await original<typeof Layers>();
   const { bannerValidation } = await import("./banner/validate.js");
   const { prepareBanner } = await import("./banner/prepare.js");
@@ -76,12 +76,12 @@ test.each([
       new Banner("banner", { site, hosts });
     });
     const { name } = site.hosts.find(isNode)!;
-    expect(made.one("croft:host:File", `banner-${name}`)).toMatchObject({
+    expect(made.lookUp("croft:host:File", `banner-${name}`)).toMatchObject({
       parent: "croft:banner:Banner banner",
       dependsOn: expect.arrayContaining([`croft:host:Packages ${name}`]),
       inputs: { path: "/etc/motd", content: "Welcome.\nSee /srv/home.\n" },
     });
-    expect(made.one("croft:host:Files", name).inputs).toMatchObject({
+    expect(made.lookUp("croft:host:Files", name).inputs).toMatchObject({
       files: { "/etc/issue.net": { content: "Welcome.\n" } },
     });
   },

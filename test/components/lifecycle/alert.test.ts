@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { renderAlerts } from "../../../components/monitoring/alerts";
+import { renderAlerts } from "#components/monitoring/alerts";
 import { promtool } from "../../run/setup";
 import { has } from "../../support/prerequisites";
 import { siteOf, stackDocument } from "../../support/stacks";

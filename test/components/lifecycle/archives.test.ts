@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import type { SiteContext } from "../../../commands/site";
-import { planBackups } from "../../../components/backups/plan";
-import { inspectArchive, stalePathWarnings } from "../../../components/lifecycle/data/archives";
+import type { SiteContext } from "#commands/site";
+import { planBackups } from "#components/backups/plan";
+import { inspectArchive, stalePathWarnings } from "#components/lifecycle/data/archives";
 import { FakeSession } from "../../components/kubernetes/fake-session";
 import { siteOf, stackDocument } from "../../support/stacks";
 

@@ -4,13 +4,13 @@
  */
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
-import { acceptSizes } from "../../../commands/backup/sizes";
-import { versionLines } from "../../../components/backups/live/archive-comment";
-import { borgEnvironment } from "../../../components/backups/live/borg";
-import { releaseSettingsPath } from "../../../components/backups/live/places";
-import { inspectArchive } from "../../../components/lifecycle/data/archives";
-import { releaseArchives } from "../../../components/lifecycle/data/repositories";
-import { runStep } from "../../../components/lifecycle/steps";
+import { acceptSizes } from "#commands/backup/sizes";
+import { versionLines } from "#components/backups/live/archive-comment";
+import { borgEnvironment } from "#components/backups/live/borg";
+import { releaseSettingsPath } from "#components/backups/live/places";
+import { inspectArchive } from "#components/lifecycle/data/archives";
+import { releaseArchives } from "#components/lifecycle/data/repositories";
+import { runStep } from "#components/lifecycle/steps";
 import { access } from "../../provider/support/world";
 import { has } from "../../support/prerequisites";
 import { borgSite, lastCopy } from "./support/borg-site";

@@ -1,8 +1,8 @@
 /** The rule for links, on the real kernel. test/lab/recovery/intruder.test.ts has the commands that use it. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { confining } from "../../../components/lifecycle/confine";
-import { quote } from "../../../provider/shell-file";
+import { confining } from "#components/lifecycle/confine";
+import { quote } from "#provider/shell-file";
 import { folderWith } from "../../support/contexts";
 import { needs } from "../../support/prerequisites";
 

@@ -11,7 +11,7 @@ const librarySite = () => borgSite({}, () => ({ files: "live" }));
 function borgCalls({ on, cluster }: Awaited<ReturnType<typeof borgSite>>): string[] {
   const calls: string[] = [];
   on(/^borg/, ({ line }) => {
-    const paths = line.filter((one) => /^\w+\/data$/.test(one));
+    const paths = line.filter((event) => /^\w+\/data$/.test(event));
     calls.push(`${[line[1], ...paths].join(" ")}, ${cluster.replicas ? "running" : "stopped"}`);
   });
   return calls;
@@ -27,14 +27,14 @@ describe.runIf(has("borg", "python"))("a backup of large volumes", { timeout: 24
     expect(all.host.text("backups/downtime/page")).toMatch(/^\d+\n$/);
     const nightly = borgCalls(all);
     await all.backUp();
-    expect(nightly.filter((one) => /create|stopped/.test(one))).toEqual([
+    expect(nightly.filter((event) => /create|stopped/.test(event))).toEqual([
       "create db/data, running",
       "create db/data, stopped",
       "create files/data, running",
     ]);
     const upgrade = borgCalls(all);
     await all.site.upgrade(second);
-    expect(upgrade.filter((one) => one.endsWith("stopped"))).toEqual([
+    expect(upgrade.filter((event) => event.endsWith("stopped"))).toEqual([
       "create files/data, stopped",
       "create db/data, stopped",
     ]);

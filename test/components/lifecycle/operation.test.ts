@@ -1,10 +1,10 @@
 /** The workstation's end of a Lease, with canned answers. operations.test.ts has the real other end. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { withLease } from "../../../components/lifecycle/data/with-lease";
-import { heldLeases } from "../../../components/lifecycle/operation";
-import { leaseLostCode } from "../../../components/lifecycle/steps";
-import type { Session } from "../../../provider/kind";
-import { RemoteError } from "../../../provider/ssh/errors";
+import { withLease } from "#components/lifecycle/data/with-lease";
+import { heldLeases } from "#components/lifecycle/operation";
+import { leaseLostCode } from "#components/lifecycle/steps";
+import type { Session } from "#provider/kind";
+import { RemoteError } from "#provider/ssh/errors";
 import { access } from "../../provider/support/world";
 import { nodes, smallSite } from "../../support/site";
 import { stepAnswer, stepOf } from "./support/step-answers";

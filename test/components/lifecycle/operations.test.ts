@@ -175,7 +175,7 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
       lastCopy.test(line.join(" "))
         ? `exec 3<db/data/table; ${frozen}`
         : quick.run(
-            line.slice(1).filter((one) => one !== "files/data"),
+            line.slice(1).filter((event) => event !== "files/data"),
             folder,
           ),
     );

@@ -6,17 +6,17 @@
  */
 import fc from "fast-check";
 import { test, vi } from "vitest";
-import type { DataContext } from "../../../components/lifecycle/context";
-import type { Route } from "../../../components/lifecycle/data/rsync";
-import { folderConstants } from "../../../components/volumes/live/folders";
-import { accessOf } from "../../../provider/access";
+import type { DataContext } from "#components/lifecycle/context";
+import type { Route } from "#components/lifecycle/data/rsync";
+import { folderConstants } from "#components/volumes/live/folders";
+import { accessOf } from "#provider/access";
 import { needs } from "../../support/prerequisites";
 import { seedOr } from "../../support/seed";
 import { operations, type Planned, Sequence } from "./support/sequence";
 
 needs("python", "rsync");
 
-vi.mock("../../../components/lifecycle/data/rsync", async (original) => ({
+vi.mock("#components/lifecycle/data/rsync", async (original) => ({
   ...(await original<object>()),
   async mirror({ from, to }: Route, { session }: DataContext) {
     const text = `rsync ${folderConstants.RSYNC_OPTIONS} ${"folder" in from ? from.folder : ""}/ ${to.folder}/`;

@@ -4,16 +4,16 @@
  */
 import { execFileSync } from "node:child_process";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { pruneBackups } from "../../../commands/backup/prune";
-import { restore as restoreAny } from "../../../commands/restore/restore";
+import { pruneBackups } from "#commands/backup/prune";
+import { restore as restoreAny } from "#commands/restore/restore";
 import {
   catalogsOf,
   newestOfRelease,
   repositoryProblems,
   repositoryQuestions,
-} from "../../../commands/status/topics/backup-repositories";
-import { serverScript } from "../../../components/backups/live/server";
-import type { Survey } from "../../../components/health/topic";
+} from "#commands/status/topics/backup-repositories";
+import { serverScript } from "#components/backups/live/server";
+import type { Survey } from "#components/health/topic";
 import { access } from "../../provider/support/world";
 import { has } from "../../support/prerequisites";
 import { borgSite } from "./support/borg-site";

@@ -1,6 +1,6 @@
 /** When a balancer's host considers haproxy silent. `socat` and `systemctl` are stand-ins. */
 import { expect, test } from "vitest";
-import { READ } from "../../../components/loadbalancer/live/facts";
+import { READ } from "#components/loadbalancer/live/facts";
 import { access } from "../../provider/support/world";
 import { StandInHost } from "../kubernetes/stand-in-host";
 

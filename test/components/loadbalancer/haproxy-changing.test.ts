@@ -1,6 +1,6 @@
 /** How a balancer's files change on its host. `haproxy` is a stand-in that accepts everything and does not run. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/loadbalancer/kinds/haproxy-server/kind";
+import { kind } from "#components/loadbalancer/kinds/haproxy-server/kind";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { access } from "../../provider/support/world";
 

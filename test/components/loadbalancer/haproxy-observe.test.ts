@@ -1,15 +1,8 @@
 /** How a read interprets a balancer's files and haproxy's output. That the scripts work is shown on machines. */
 import { expect, test } from "vitest";
-import {
-  balancerFacts,
-  parseServersState,
-  serversIn,
-} from "../../../components/loadbalancer/live/facts";
-import { observeConfiguration } from "../../../components/loadbalancer/kinds/haproxy-configuration/observe";
-import {
-  observeServer,
-  renderTarget,
-} from "../../../components/loadbalancer/kinds/haproxy-server/observe";
+import { balancerFacts, parseServersState, serversIn } from "#components/loadbalancer/live/facts";
+import { observeConfiguration } from "#components/loadbalancer/kinds/haproxy-configuration/observe";
+import { observeServer, renderTarget } from "#components/loadbalancer/kinds/haproxy-server/observe";
 import { golden } from "../../support/golden";
 
 const access = {

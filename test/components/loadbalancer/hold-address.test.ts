@@ -1,6 +1,6 @@
 /** Which interface gets the virtual IP. The routes are as iproute2 6.1 prints them. */
 import { expect, test } from "vitest";
-import { renderKeepalived } from "../../../components/loadbalancer/render-keepalived";
+import { renderKeepalived } from "#components/loadbalancer/render-keepalived";
 import { access } from "../../provider/support/world";
 import { StandInHost } from "../kubernetes/stand-in-host";
 

@@ -1,12 +1,12 @@
 /** The balancers: their plan, their configuration and their part of the graph. */
 import { expect, test } from "vitest";
-import { planHost } from "../../../components/host/plan";
-import { apiForPeople } from "../../../components/api-endpoint";
-import { virtualIpHosts } from "../../../components/loadbalancer/virtual-ip-hosts";
-import { webAppUrl, planListeners } from "../../../components/loadbalancer/plan";
-import { ipv6DropIn, renderBalancer } from "../../../components/loadbalancer/render";
-import { layers } from "../../../components/layers";
-import type { Host } from "../../../inventory/site";
+import { planHost } from "#components/host/plan";
+import { apiForPeople } from "#components/api-endpoint";
+import { virtualIpHosts } from "#components/loadbalancer/virtual-ip-hosts";
+import { webAppUrl, planListeners } from "#components/loadbalancer/plan";
+import { ipv6DropIn, renderBalancer } from "#components/loadbalancer/render";
+import { layers } from "#components/layers";
+import type { Host } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { golden } from "../../support/golden";
@@ -140,7 +140,7 @@ test("a server waits for the mesh between itself and the balancer", async () => 
   const recording = await record(
     () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
-  const server = recording.one("croft:loadbalancer:Server", "balancer-gate2.api.node1");
+  const server = recording.lookUp("croft:loadbalancer:Server", "balancer-gate2.api.node1");
   expect(server.dependsOn).toEqual([
     "croft:host:Service balancer-gate2",
     "croft:mesh:MeshPeer mesh-gate2",

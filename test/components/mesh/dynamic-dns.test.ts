@@ -7,12 +7,12 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import type { DynamicDns } from "../../../components/mesh/endpoint-schema";
+import type { DynamicDns } from "#components/mesh/endpoint-schema";
 import {
   dynamicDnsFile,
   dynamicDnsUnit,
   renderDynamicDns,
-} from "../../../components/mesh/render-dynamic-dns";
+} from "#components/mesh/render-dynamic-dns";
 import { certifiedFor } from "../../support/certificate";
 import { needs } from "../../support/prerequisites";
 

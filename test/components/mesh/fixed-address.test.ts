@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Reader } from "../../../provider/kind";
-import { fixedAddressFaults } from "../../../components/mesh/live/fixed-address";
+import type { Reader } from "#provider/kind";
+import { fixedAddressFaults } from "#components/mesh/live/fixed-address";
 
 const access = { host: "node1", address: "10.0.0.11", port: 22, user: "root", hostKey: "" };
 const at = (address: string) => ({ access, address });

@@ -4,9 +4,9 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { planMesh } from "../../../components/mesh/plan";
-import { renderInterface, renderSetupUnit } from "../../../components/mesh/render-wireguard";
-import { renderPeerFile } from "../../../components/mesh/live/wireguard-peer-file";
+import { planMesh } from "#components/mesh/plan";
+import { renderInterface, renderSetupUnit } from "#components/mesh/render-wireguard";
+import { renderPeerFile } from "#components/mesh/live/wireguard-peer-file";
 import { smallSite } from "../../support/site";
 
 /** Resolves no name until the file "dns" exists, and notes what it added. */

@@ -1,11 +1,11 @@
 /** `mesh.endpoint` and dynamic DNS. test/lab/web/access.test.ts has the real WireGuard and inadyn. */
 import { expect, test } from "vitest";
-import { dynamicDnsFaults } from "../../../components/mesh/dynamic-dns";
-import type { Endpoint } from "../../../components/mesh/endpoint-schema";
-import { type KnownPeer, planMesh } from "../../../components/mesh/plan";
-import { prepareMesh } from "../../../components/mesh/prepare";
-import { renderDynamicDns } from "../../../components/mesh/render-dynamic-dns";
-import type { Host } from "../../../inventory/site";
+import { dynamicDnsFaults } from "#components/mesh/dynamic-dns";
+import type { Endpoint } from "#components/mesh/endpoint-schema";
+import { type KnownPeer, planMesh } from "#components/mesh/plan";
+import { prepareMesh } from "#components/mesh/prepare";
+import { renderDynamicDns } from "#components/mesh/render-dynamic-dns";
+import type { Host } from "#inventory/site";
 import { host, smallSite } from "../../support/site";
 
 const [box, gate] = [host("box", 1, []), host("gate", 2, ["load-balancer"])];
@@ -27,12 +27,12 @@ function paths(site: ReturnType<typeof siteWith>, name: string) {
 test.each([undefined, "home"])(
   "with `behind` %s, a peer reaches the home through one host",
   (behind) => {
-    const site = siteWith([box, gate].map((it) => ({ ...it, ...(behind && { behind }) })));
+    const site = siteWith([box, gate].map((host) => ({ ...host, ...(behind && { behind }) })));
     expect(paths(site, "box")).toEqual([
       ["box -", "gate home.example.org 1 2"],
       ["gate 192.0.2.2 2 200", "laptop -"],
     ]);
-    expect(site.hosts.map((it) => prepareMesh(site, it).parameters)).toEqual([
+    expect(site.hosts.map((host) => prepareMesh(site, host).parameters)).toEqual([
       undefined,
       { "net.ipv4.ip_forward": "1" },
     ]);
@@ -53,7 +53,7 @@ test("a rented server still relays to another home", () => {
 
 test("the inventory can choose the host, and a peer that stays at home needs none", () => {
   const site = siteWith(
-    [box, gate].map((it) => ({ ...it, behind: "home" })),
+    [box, gate].map((host) => ({ ...host, behind: "home" })),
     { host: "box" },
   );
   expect(paths(site, "box")[0]).toEqual(["box home.example.org 1 2", "gate -"]);

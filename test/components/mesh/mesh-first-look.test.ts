@@ -1,7 +1,7 @@
 /** What a host may already have that a mesh cannot live with: a VPN of the same name, or a firewall that shuts it out. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/mesh/kinds/mesh-routes/kind";
-import type { MeshRoutesInputs } from "../../../components/mesh/kinds/mesh-routes/resource";
+import { kind } from "#components/mesh/kinds/mesh-routes/kind";
+import type { MeshRoutesInputs } from "#components/mesh/kinds/mesh-routes/resource";
 import { scriptFrom } from "../../support/scripts";
 import { FakeSession, access as accessOf } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";

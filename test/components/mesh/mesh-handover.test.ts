@@ -1,6 +1,6 @@
 /** When a carrier of the mesh may be removed. */
 import { expect, test } from "vitest";
-import { kind as handover } from "../../../components/mesh/kinds/mesh-handover/kind";
+import { kind as handover } from "#components/mesh/kinds/mesh-handover/kind";
 import { FakeSession } from "../kubernetes/fake-session";
 
 const both = { carriers: ["tinc", "wireguard"], unproven: [] };

@@ -1,7 +1,7 @@
 /** How a read interprets a WireGuard interface. That the scripts change it is shown on machines. */
 import { expect, test } from "vitest";
-import { observeInterface } from "../../../components/mesh/kinds/mesh-interface/observe";
-import type { MeshInterfaceInputs } from "../../../components/mesh/kinds/mesh-interface/resource";
+import { observeInterface } from "#components/mesh/kinds/mesh-interface/observe";
+import type { MeshInterfaceInputs } from "#components/mesh/kinds/mesh-interface/resource";
 import { differing } from "../../provider/support/differing";
 import { said, wg, wgFacts, wgFiles } from "./mesh-machine";
 import { peerFiles } from "./peer-files";

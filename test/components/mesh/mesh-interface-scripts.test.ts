@@ -6,7 +6,7 @@ import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { kind } from "../../../components/mesh/kinds/mesh-interface/kind";
+import { kind } from "#components/mesh/kinds/mesh-interface/kind";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { wg } from "./mesh-machine";
 

@@ -6,7 +6,7 @@ import {
   montgomery,
   wireguardPrivateKey,
   wireguardPublicKey,
-} from "../../../components/mesh/keys";
+} from "#components/mesh/keys";
 import { mockedOutputs } from "../../support/mocks";
 
 const hex = (text: string) => Buffer.from(text, "hex");

@@ -3,11 +3,11 @@
  * state's inputs are those of a run that ended before the peer was removed, as shown in mesh-leaver-engine.test.ts.
  */
 import { expect, test } from "vitest";
-import { observeInterface } from "../../../components/mesh/kinds/mesh-interface/observe";
-import type { MeshInterfaceInputs } from "../../../components/mesh/kinds/mesh-interface/resource";
-import { observeNode } from "../../../components/mesh/kinds/tinc-node/observe";
-import type { TincNodeInputs } from "../../../components/mesh/kinds/tinc-node/resource";
-import { parseTinc } from "../../../components/mesh/live/tinc-facts";
+import { observeInterface } from "#components/mesh/kinds/mesh-interface/observe";
+import type { MeshInterfaceInputs } from "#components/mesh/kinds/mesh-interface/resource";
+import { observeNode } from "#components/mesh/kinds/tinc-node/observe";
+import type { TincNodeInputs } from "#components/mesh/kinds/tinc-node/resource";
+import { parseTinc } from "#components/mesh/live/tinc-facts";
 import * as machine from "./mesh-machine";
 import { type PeerFile, peerFiles } from "./peer-files";
 

@@ -1,7 +1,7 @@
 /** A member of a mesh as declared, and what its tools report. */
-import type { Answer } from "../../../provider/kind";
-import type { MeshInterfaceInputs } from "../../../components/mesh/kinds/mesh-interface/resource";
-import type { TincNodeInputs } from "../../../components/mesh/kinds/tinc-node/resource";
+import type { Answer } from "#provider/kind";
+import type { MeshInterfaceInputs } from "#components/mesh/kinds/mesh-interface/resource";
+import type { TincNodeInputs } from "#components/mesh/kinds/tinc-node/resource";
 import { type PeerFile, peerFiles } from "./peer-files";
 import { access } from "../../provider/support/world";
 

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { kind } from "../../../components/mesh/kinds/mesh-peer/kind";
-import type { HostAccess } from "../../../provider/access";
-import type { RunOptions, Script } from "../../../provider/kind";
+import { kind } from "#components/mesh/kinds/mesh-peer/kind";
+import type { HostAccess } from "#provider/access";
+import type { RunOptions, Script } from "#provider/kind";
 import { access } from "../../provider/support/world";
 import { scriptFrom } from "../../support/scripts";
 import { StandInHost } from "../kubernetes/stand-in-host";

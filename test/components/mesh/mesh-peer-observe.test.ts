@@ -1,14 +1,14 @@
 /** How a read interprets a peer's file and wg's output. That the scripts change the peer is shown on machines. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { observePeer } from "../../../components/mesh/kinds/mesh-peer/observe";
+import { observePeer } from "#components/mesh/kinds/mesh-peer/observe";
 import {
   type InterfaceFacts,
   type LivePeer,
   parseDump,
   parseWireguard,
-} from "../../../components/mesh/live/wireguard-facts";
-import { parsePeerFile, renderPeerFile } from "../../../components/mesh/live/wireguard-peer-file";
+} from "#components/mesh/live/wireguard-facts";
+import { parsePeerFile, renderPeerFile } from "#components/mesh/live/wireguard-peer-file";
 import { golden } from "../../support/golden";
 
 const now = 1_800_000_000;

@@ -1,7 +1,7 @@
 /** Who is in the mesh, who knows whom, and who connects to whom. */
 import { describe, expect, test } from "vitest";
-import { endpoint, meshMtu, planMesh, relayOf } from "../../../components/mesh/plan";
-import type { Site } from "../../../inventory/site";
+import { endpoint, meshMtu, planMesh, relayOf } from "#components/mesh/plan";
+import type { Site } from "#inventory/site";
 import { host, smallSite } from "../../support/site";
 
 test.each([
@@ -169,7 +169,9 @@ describe("two members that cannot connect to each other", () => {
     const relays = (...offline: string[]) =>
       relayOf({
         ...away,
-        hosts: hosts.map((it) => (offline.includes(it.name) ? { ...it, state: "offline" } : it)),
+        hosts: hosts.map((host) =>
+          offline.includes(host.name) ? { ...host, state: "offline" } : host,
+        ),
       })?.name;
     expect([relays(), relays("gate1"), relays("gate1", "gate2")]).toEqual([
       "gate1",

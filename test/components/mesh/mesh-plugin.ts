@@ -12,15 +12,15 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
-import { kind as meshInterface } from "../../../components/mesh/kinds/mesh-interface/kind";
-import { kind as meshPeer } from "../../../components/mesh/kinds/mesh-peer/kind";
-import { kind as tincNode } from "../../../components/mesh/kinds/tinc-node/kind";
-import { kind as tincPeer } from "../../../components/mesh/kinds/tinc-peer/kind";
-import { serve } from "../../../provider/grpc/serve";
-import type { Kind, Reader } from "../../../provider/kind";
-import type { AnyKind } from "../../../provider/kinds/registry";
-import { croftHandlers } from "../../../provider/server";
-import { sha256 } from "../../../provider/text";
+import { kind as meshInterface } from "#components/mesh/kinds/mesh-interface/kind";
+import { kind as meshPeer } from "#components/mesh/kinds/mesh-peer/kind";
+import { kind as tincNode } from "#components/mesh/kinds/tinc-node/kind";
+import { kind as tincPeer } from "#components/mesh/kinds/tinc-peer/kind";
+import { serve } from "#provider/grpc/serve";
+import type { Kind, Reader } from "#provider/kind";
+import type { AnyKind } from "#provider/kinds/registry";
+import { croftHandlers } from "#provider/server";
+import { sha256 } from "#provider/text";
 import { peerFiles } from "./peer-files";
 
 const at = (...path: string[]) => join(process.env["HOST_FOLDER"]!, ...path);

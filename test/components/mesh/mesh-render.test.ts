@@ -1,13 +1,9 @@
 /** The mesh's files, byte for byte. What wg and tincd make of them is shown on machines (test/lab). */
 import { expect, test } from "vitest";
-import { planMesh } from "../../../components/mesh/plan";
-import {
-  renderTincNode,
-  renderTincPeer,
-  renderTincRoaming,
-} from "../../../components/mesh/render-tinc";
-import { renderInterface, renderRoaming } from "../../../components/mesh/render-wireguard";
-import { routeAtUp } from "../../../components/mesh/render-up";
+import { planMesh } from "#components/mesh/plan";
+import { renderTincNode, renderTincPeer, renderTincRoaming } from "#components/mesh/render-tinc";
+import { renderInterface, renderRoaming } from "#components/mesh/render-wireguard";
+import { routeAtUp } from "#components/mesh/render-up";
 import { golden } from "../../support/golden";
 import { host, smallSite, withCarriers } from "../../support/site";
 

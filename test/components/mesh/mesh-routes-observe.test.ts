@@ -1,7 +1,7 @@
 /** How a read interprets a host's routes and rules for the mesh. That the scripts change them is shown on machines. */
 import { expect, test } from "vitest";
-import { routedServices, observeRoutes } from "../../../components/mesh/kinds/mesh-routes/observe";
-import type { MeshRoutesInputs } from "../../../components/mesh/kinds/mesh-routes/resource";
+import { routedServices, observeRoutes } from "#components/mesh/kinds/mesh-routes/observe";
+import type { MeshRoutesInputs } from "#components/mesh/kinds/mesh-routes/resource";
 import { differing } from "../../provider/support/differing";
 import { said } from "./mesh-machine";
 import { access } from "../../provider/support/world";

@@ -1,6 +1,6 @@
 /** What the script of a host's routes asks `ip` to do. What the kernel makes of that is shown on machines. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/mesh/kinds/mesh-routes/kind";
+import { kind } from "#components/mesh/kinds/mesh-routes/kind";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { access } from "../../provider/support/world";
 

@@ -1,10 +1,10 @@
 /** The mesh's part of the graph. */
 import { ComponentResource } from "@pulumi/pulumi";
 import { expect, test } from "vitest";
-import { ManagedHost } from "../../../components/host/managed-host";
-import { Mesh } from "../../../components/mesh/mesh";
-import type { Carrier } from "../../../components/mesh/schema";
-import type { Host, Site } from "../../../inventory/site";
+import { ManagedHost } from "#components/host/managed-host";
+import { Mesh } from "#components/mesh/mesh";
+import type { Carrier } from "#components/mesh/schema";
+import type { Host, Site } from "#inventory/site";
 import { ancestors, difference } from "../../support/graph";
 import { type Recording, record } from "../../support/record";
 import { smallSite, withCarriers } from "../../support/site";
@@ -50,7 +50,7 @@ test("children of a mesh with both carriers", async () => {
     "tls:index/privateKey:PrivateKey tinc-node1",
     "tls:index/privateKey:PrivateKey tinc-node2",
   ]);
-  const { inputs } = recording.one("croft:mesh:MeshRoutes", "mesh-node1");
+  const { inputs } = recording.lookUp("croft:mesh:MeshRoutes", "mesh-node1");
   expect([inputs["carriers"], inputs["peers"], inputs["roaming"]]).toEqual([
     ["tinc0", "wg0"],
     { node2: "10.9.8.22" },
@@ -148,7 +148,7 @@ test("if the relay is declared offline, another host relays, and no resource is 
   const [before, after] = [await graph(apart()), await graph(apart({ state: "offline" }))];
   const { added, removed } = difference(before.resources, after.resources);
   expect([added, removed]).toEqual([[], []]);
-  expect(after.one("croft:mesh:MeshPeer", "mesh-gate2").inputs["hosts"]).toMatchObject({
+  expect(after.lookUp("croft:mesh:MeshPeer", "mesh-gate2").inputs["hosts"]).toMatchObject({
     node1: { allowedIps: ["10.9.8.12/32", "10.9.8.200/32", "10.9.8.22/32"] },
   });
 });
@@ -158,7 +158,7 @@ test("the relay forwards before anybody sends it others' packets", async () => {
   const recording = await record(() => void meshOf(apart()));
   const before = ancestors(recording.resources).get("croft:mesh:MeshPeer mesh-gate1")!;
   expect(before.has("croft:host:Kernel gate1")).toBe(true);
-  const { dependsOn } = recording.one("croft:mesh:MeshPeer", "mesh-gate2");
+  const { dependsOn } = recording.lookUp("croft:mesh:MeshPeer", "mesh-gate2");
   expect(dependsOn).not.toContain("croft:mesh:MeshInterface mesh-gate2");
 });
 
@@ -172,9 +172,9 @@ test("what connects two hosts behind different routers also waits for their rela
     between("together", "node1", "gate2");
   });
   const waits = (name: string) =>
-    recording.one("test:index:After", name).dependsOn.includes("croft:mesh:MeshPeer mesh-gate1");
+    recording.lookUp("test:index:After", name).dependsOn.includes("croft:mesh:MeshPeer mesh-gate1");
   expect([waits("apart"), waits("together")]).toEqual([true, false]);
-  const { inputs } = recording.one("croft:mesh:MeshPeer", "mesh-gate1");
+  const { inputs } = recording.lookUp("croft:mesh:MeshPeer", "mesh-gate1");
   expect(inputs["hosts"]).toMatchObject({
     gate2: { allowedIps: ["10.9.8.11/32"] },
     node1: { allowedIps: ["10.9.8.11/32", "10.9.8.200/32", "10.9.8.22/32"] },
@@ -198,8 +198,8 @@ test("every other host knows a peer, by the public key of the peer's own interfa
     interface: name,
     peer,
     hosts,
-  } = recording.one("croft:mesh:MeshPeer", "mesh-gate2").inputs;
-  const { publicKey } = recording.one("croft:mesh:MeshInterface", "mesh-gate2").inputs;
+  } = recording.lookUp("croft:mesh:MeshPeer", "mesh-gate2").inputs;
+  const { publicKey } = recording.lookUp("croft:mesh:MeshInterface", "mesh-gate2").inputs;
   expect([name, peer, Object.keys(hosts as object)]).toEqual([
     "wg0",
     "gate2",

@@ -1,8 +1,8 @@
 /** Which sites get metrics-server. That `kubectl top` answers is shown in test/lab/operation/monitoring.test.ts. */
 import { expect, test } from "vitest";
-import { catalogue } from "../../../artifacts/catalogue";
-import type { Site } from "../../../inventory/site";
-import { isUsedBy } from "../../../artifacts/stated";
+import { catalogue } from "#artifacts/catalogue";
+import type { Site } from "#inventory/site";
+import { isUsedBy } from "#artifacts/stated";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { record } from "../../support/record";
@@ -17,7 +17,7 @@ const run = (site: Site, artifacts = all) =>
   record(() => datacentreOf("small", { site, artifacts }).outputs);
 
 test("`metricsServer` adds an Addon, with the image by its digest and the APIService last", async () => {
-  const { inputs } = (await run(measured)).one("croft:kubernetes:Addon", "usage-metrics-server");
+  const { inputs } = (await run(measured)).lookUp("croft:kubernetes:Addon", "usage-metrics-server");
   expect(JSON.stringify(inputs["objects"])).toMatch(/metrics-server:v0\.8\.1@sha256:[0-9a-f]{64}/);
   expect((inputs["order"] as string[]).at(-1)).toBe("APIService v1beta1.metrics.k8s.io");
 });

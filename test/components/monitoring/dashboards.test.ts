@@ -5,8 +5,8 @@
 import { readFileSync } from "node:fs";
 import ts from "typescript";
 import { expect, test } from "vitest";
-import { dashboards } from "../../../components/monitoring/dashboards";
-import { renderGrafana } from "../../../components/monitoring/render-grafana";
+import { dashboards } from "#components/monitoring/dashboards";
+import { renderGrafana } from "#components/monitoring/render-grafana";
 import { host } from "../../support/site";
 
 const entry = "node_modules/@grafana/schema/dist/types/index.d.ts";
@@ -23,7 +23,7 @@ const dashboard = checker.getDeclaredTypeOfSymbol(
 function misfits(value: unknown, type: ts.Type, path = ""): string[] {
   if (type.flags & (ts.TypeFlags.Any | ts.TypeFlags.Unknown)) return [];
   if (type.isUnion()) {
-    const each = type.types.map((one) => misfits(value, one, path));
+    const each = type.types.map((type) => misfits(value, type, path));
     return (
       each.find(({ length }) => length === 0) ?? each.find(([first]) => first !== path) ?? [path]
     );

@@ -4,14 +4,14 @@
  */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { planHost } from "../../../components/host/plan";
-import { renderBalancer } from "../../../components/loadbalancer/render";
-import { planJobs, planProbes } from "../../../components/monitoring/plan";
-import { daemonsOf } from "../../../components/monitoring/daemons";
-import { renderAlertmanager } from "../../../components/monitoring/receivers";
-import { renderPrometheus } from "../../../components/monitoring/render";
-import type { Monitoring } from "../../../components/monitoring/schema";
-import { layers } from "../../../components/layers";
+import { planHost } from "#components/host/plan";
+import { renderBalancer } from "#components/loadbalancer/render";
+import { planJobs, planProbes } from "#components/monitoring/plan";
+import { daemonsOf } from "#components/monitoring/daemons";
+import { renderAlertmanager } from "#components/monitoring/receivers";
+import { renderPrometheus } from "#components/monitoring/render";
+import type { Monitoring } from "#components/monitoring/schema";
+import { layers } from "#components/layers";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf, secretsOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
@@ -50,8 +50,8 @@ test("Ceph is scraped through the hosts of its managers, which answer in the mes
   const stored = smallSite({ hosts: [...hosts, watch], monitoring, storage });
   const { targets } = planJobs(stored).find(({ name }) => name === "ceph")!;
   expect(targets).toEqual({ a: "10.9.8.41:9283", b: "10.9.8.42:9283" });
-  const relays = stored.hosts.map((one) =>
-    daemonsOf(stored, one).filter(({ name }) => name === "croft-ceph-metrics"),
+  const relays = stored.hosts.map((host) =>
+    daemonsOf(stored, host).filter(({ name }) => name === "croft-ceph-metrics"),
   );
   expect(relays.map(({ length }) => length)).toEqual([1, 1, 0, 0]);
   expect(relays[0]![0]!.unitText).toContain("TCP4-LISTEN:9283,bind=10.9.8.41,");
@@ -138,7 +138,7 @@ test("no daemon listens outside the mesh, from its first start on", () => {
       planHost(
         layers,
         site,
-        site.hosts.find((one) => one.name === name)!,
+        site.hosts.find((host) => host.name === name)!,
       ).files,
     )
       .filter(([path]) => path.startsWith("/etc/default/prometheus"))
@@ -184,13 +184,12 @@ test("children, and the output", async () => {
     "croft:host:Service monitoring-watch.prometheus-node-exporter",
     "croft:monitoring:ClusterReader monitoring-kubernetes",
   ]);
-  expect(recording.one("croft:host:File", "monitoring-kubernetes-watch").secrets).toEqual([
+  expect(recording.lookUp("croft:host:File", "monitoring-kubernetes-watch").secrets).toEqual([
     "content",
   ]);
-  expect(recording.one("croft:kubernetes:Addon", "monitoring-kubernetes").inputs["order"]).toEqual([
-    "ClusterRole croft-monitoring",
-    "ClusterRoleBinding croft-monitoring",
-  ]);
+  expect(
+    recording.lookUp("croft:kubernetes:Addon", "monitoring-kubernetes").inputs["order"],
+  ).toEqual(["ClusterRole croft-monitoring", "ClusterRoleBinding croft-monitoring"]);
   expect(outputs["prometheus"]).toBe("http://10.9.8.31:9090/");
   // Broken by: a service that does not wait for the mesh. It would have no address to listen on.
   const before = ancestors(resources).get("croft:host:Service monitoring-watch.prometheus");
@@ -222,9 +221,9 @@ test("Grafana comes from its own source, whose key is pinned, and comes with the
     "croft:host:Service monitoring-grafana",
     "croft:monitoring:PackageSource monitoring-grafana",
   ]);
-  const file = recording.one("croft:host:File", "monitoring-grafana");
+  const file = recording.lookUp("croft:host:File", "monitoring-grafana");
   expect([file.secrets, file.inputs["mode"]]).toEqual([["content"], "0640"]);
-  const service = recording.one("croft:host:Service", "monitoring-grafana");
+  const service = recording.lookUp("croft:host:Service", "monitoring-grafana");
   expect(JSON.stringify(service.inputs)).not.toContain("correct horse");
   expect(recording.outputs["grafana"]).toBe("http://192.0.2.31:3000/");
 });

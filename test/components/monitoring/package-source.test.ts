@@ -3,7 +3,7 @@
  * was tried by hand.
  */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/monitoring/kinds/package-source/kind";
+import { kind } from "#components/monitoring/kinds/package-source/kind";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 

@@ -1,10 +1,10 @@
 /** The resources of receivers, rules and `metrics`. That they work is shown in test/commands/alert and operation/logs-and-metrics. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { renderAlertmanager } from "../../../components/monitoring/receivers";
-import type { Monitoring } from "../../../components/monitoring/schema";
-import { planContainers } from "../../../components/releases/containers/containers";
-import { scrapedContainers } from "../../../components/monitoring/targets";
+import { renderAlertmanager } from "#components/monitoring/receivers";
+import type { Monitoring } from "#components/monitoring/schema";
+import { planContainers } from "#components/releases/containers/containers";
+import { scrapedContainers } from "#components/monitoring/targets";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf, everySecret, secretsOf } from "../../support/datacentre";
 import { record } from "../../support/record";
@@ -94,8 +94,8 @@ test("Prometheus restarts with the owner's rules only after they have been check
   const rules = {
     Cold: { expr: "temperature < 0", for: "5m", summary: "It freezes", description: "" },
   };
-  const { one } = await recorded({ rules });
-  const service = one("croft:host:Service", "monitoring-watch.prometheus");
+  const { lookUp } = await recorded({ rules });
+  const service = lookUp("croft:host:Service", "monitoring-watch.prometheus");
   expect(service.dependsOn).toContain("croft:monitoring:AlertRules monitoring-watch");
   expect(service.inputs["restartOn"]).toHaveProperty(["/etc/prometheus/croft/rules.yml"]);
 });

@@ -1,9 +1,9 @@
 /** Which resources the option adds, and in which order. */
 import { expect, test } from "vitest";
 import { difference } from "../../support/graph";
-import { catalogue } from "../../../artifacts/catalogue";
-import { isUsedBy } from "../../../artifacts/stated";
-import { lockFaults } from "../../../components/validate-lock";
+import { catalogue } from "#artifacts/catalogue";
+import { isUsedBy } from "#artifacts/stated";
+import { lockFaults } from "#components/validate-lock";
 import { everyArtifact } from "../../support/artifacts";
 import { recordingOf, siteOf } from "../../support/stacks";
 import { image, inventory } from "./inventory";
@@ -32,13 +32,13 @@ test("the option adds its own resources, and changes only the nodes' watchdog", 
 
 test("releases wait for their policies, and the enforcer is deleted before the unit that removes its table", async () => {
   const recording = await recordingOf(on);
-  expect(recording.one("croft:releases:ReleaseObjects", "releases-db").dependsOn).toEqual(
+  expect(recording.lookUp("croft:releases:ReleaseObjects", "releases-db").dependsOn).toEqual(
     expect.arrayContaining([`${addon} policies-db`, enforcement]),
   );
-  const enforcer = recording.one(addon, "policies");
+  const enforcer = recording.lookUp(addon, "policies");
   expect(enforcer.dependsOn).toEqual(["croft:host:Service policies-solo"]);
   expect(JSON.stringify(enforcer.inputs)).toMatch(/policies:v0\.8\.0@sha256:[0-9a-f]{64}/);
-  expect(recording.one(addon, "policies-db").inputs["order"]).toEqual([
+  expect(recording.lookUp(addon, "policies-db").inputs["order"]).toEqual([
     "NetworkPolicy db/croft-db",
   ]);
 });

@@ -3,8 +3,8 @@ import { expect, test } from "vitest";
 import {
   cutOffs,
   type PodConnections,
-} from "../../../components/network-policies/kinds/connections/cut-offs";
-import { planPolicies } from "../../../components/network-policies/plan";
+} from "#components/network-policies/kinds/connections/cut-offs";
+import { planPolicies } from "#components/network-policies/plan";
 import { siteOf } from "../../support/stacks";
 import { image, inventory, page } from "./inventory";
 

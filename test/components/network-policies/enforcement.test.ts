@@ -1,6 +1,6 @@
 /** What a read makes of a node's answers. The real commands are run in test/kernel/network-policies. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/network-policies/kinds/enforcement/kind";
+import { kind } from "#components/network-policies/kinds/enforcement/kind";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { access } from "../kubernetes/fake-session";
 

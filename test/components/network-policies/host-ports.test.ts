@@ -1,10 +1,10 @@
 /** Which pods reach Prometheus and Alertmanager. test/lab/upgrades/released-init-site has real connections. */
 import { expect, test } from "vitest";
-import { renderFirewall } from "../../../components/host/firewall";
-import { planHost } from "../../../components/host/plan";
-import { layers } from "../../../components/layers";
-import { planPolicies } from "../../../components/network-policies/plan";
-import { renderPolicies } from "../../../components/network-policies/render-policies";
+import { renderFirewall } from "#components/host/firewall";
+import { planHost } from "#components/host/plan";
+import { layers } from "#components/layers";
+import { planPolicies } from "#components/network-policies/plan";
+import { renderPolicies } from "#components/network-policies/render-policies";
 import { siteOf } from "../../support/stacks";
 import { image, inventory, page } from "./inventory";
 

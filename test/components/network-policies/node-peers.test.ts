@@ -1,8 +1,8 @@
 /** The short form of the nodes' addresses. test/lab/preview/plain-previews counts the lines that Pulumi prints for it. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { liveObjects } from "../../../components/kubernetes/kinds/kubernetes-addon/difference";
-import { expandNodePeers } from "../../../components/kubernetes/node-peers";
+import { liveObjects } from "#components/kubernetes/kinds/kubernetes-addon/difference";
+import { expandNodePeers } from "#components/kubernetes/node-peers";
 import { step, summary } from "../../commands/up/events";
 
 const key = "NetworkPolicy db/croft-db";

@@ -1,10 +1,10 @@
 /** The policies that an inventory leads to. That they admit and drop connections is shown in test/lab/network/isolation. */
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { expandNodePeers } from "../../../components/kubernetes/node-peers";
-import { planPolicies } from "../../../components/network-policies/plan";
-import { renderPolicies } from "../../../components/network-policies/render-policies";
-import { fingerprintOf } from "../../../components/migrations/digests";
+import { expandNodePeers } from "#components/kubernetes/node-peers";
+import { planPolicies } from "#components/network-policies/plan";
+import { renderPolicies } from "#components/network-policies/render-policies";
+import { fingerprintOf } from "#components/migrations/digests";
 import { siteOf } from "../../support/stacks";
 import { image, inventory, page } from "./inventory";
 
@@ -18,7 +18,7 @@ const applied = (...args: Parameters<typeof renderPolicies>) =>
 
 function rendered(release: string, ...args: Parameters<typeof inventory>) {
   const site = siteOf(inventory(...args));
-  const plan = planPolicies(site).find((it) => it.release === release)!;
+  const plan = planPolicies(site).find((policy) => policy.release === release)!;
   return applied(plan, site.kubernetes!.podNetwork);
 }
 
@@ -107,7 +107,7 @@ test("a public release reaches itself, what admits it, what it names, DNS, and t
         ports: [{ port: 53, protocol: "UDP" }, tcp(53)],
       },
       { to: [inNamespace("croft-web")] },
-      { to: entrances.map((it) => block(`${it}/32`)), ports: [tcp(80), tcp(443)] },
+      { to: entrances.map((entrance) => block(`${entrance}/32`)), ports: [tcp(80), tcp(443)] },
     ],
   });
 });

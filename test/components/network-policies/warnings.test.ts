@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { planPolicies } from "../../../components/network-policies/plan";
-import { blockedWarnings, openChartWarnings } from "../../../components/network-policies/warnings";
+import { planPolicies } from "#components/network-policies/plan";
+import { blockedWarnings, openChartWarnings } from "#components/network-policies/warnings";
 import { siteOf } from "../../support/stacks";
 import { siteWith } from "../releases/charts/rendered-site";
 import { image, inventory } from "./inventory";

@@ -1,6 +1,6 @@
 /** What a read says about a NAS, with stand-ins for binaries. test/kernel/nas.test.ts has a real export. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/nfs/kinds/nas-export/kind";
+import { kind } from "#components/nfs/kinds/nas-export/kind";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 

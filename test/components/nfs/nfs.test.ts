@@ -4,9 +4,9 @@
  */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { planHost } from "../../../components/host/plan";
-import { renderAlerts } from "../../../components/monitoring/alerts";
-import { planNfs } from "../../../components/nfs/plan";
+import { planHost } from "#components/host/plan";
+import { renderAlerts } from "#components/monitoring/alerts";
+import { planNfs } from "#components/nfs/plan";
 import {
   renderAutomount,
   renderBind,
@@ -14,9 +14,9 @@ import {
   renderMount,
   renderServerDropIn,
   unitOf,
-} from "../../../components/nfs/render";
-import { layers } from "../../../components/layers";
-import { planVolumes } from "../../../components/volumes/plan";
+} from "#components/nfs/render";
+import { layers } from "#components/layers";
+import { planVolumes } from "#components/volumes/plan";
 import { ancestors } from "../../support/graph";
 import { host, nodes, smallSite } from "../../support/site";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
@@ -96,7 +96,7 @@ test("each host gets its package, and the server the list of clients before it s
     planHost(
       layers,
       site,
-      site.hosts.find((one) => one.name === name)!,
+      site.hosts.find((host) => host.name === name)!,
     );
   expect(planOf("node1").packages).toContain("nfs-kernel-server");
   expect(planOf("node1").files["/etc/exports.d/croft.exports"]).toBe(renderExports(plan));
@@ -144,7 +144,7 @@ test("hosts at home mount a NAS at its own address, with any version of NFS", ()
     /^What=192\.168\.1\.5:\/volume1\/home\nWhere=\/srv\/home\nType=nfs$/m,
   );
   expect(
-    hosts.map((one) => planHost(layers, home, one).packages.filter((name) => /nfs/.test(name))),
+    hosts.map((host) => planHost(layers, home, host).packages.filter((name) => /nfs/.test(name))),
   ).toEqual([[], ["nfs-common"], ["nfs-common"]]);
 });
 

@@ -1,8 +1,8 @@
 /** What the kind makes of a namespace's Services. Its scripts run in test/lab/network/ports.test.ts. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/ports/kinds/entrances/kind";
-import { obstacles, renderServices } from "../../../components/ports/kinds/entrances/services";
-import { SilentError } from "../../../provider/silence";
+import { kind } from "#components/ports/kinds/entrances/kind";
+import { obstacles, renderServices } from "#components/ports/kinds/entrances/services";
+import { SilentError } from "#provider/silence";
 import { access, FakeSession } from "../kubernetes/fake-session";
 
 const declared = {

@@ -1,13 +1,13 @@
 /** The ways to the port behind a login. test/lab/upgrades/released-init-site tries them from a machine at home. */
 import { expect, test } from "vitest";
-import { renderFirewall } from "../../../components/host/firewall";
-import { planHost } from "../../../components/host/plan";
-import { layers } from "../../../components/layers";
-import { planPolicies } from "../../../components/network-policies/plan";
-import { renderServices } from "../../../components/ports/kinds/entrances/services";
-import { loginFaults, loginWarnings } from "../../../components/ports/logins";
-import { openingsOf, planServices } from "../../../components/ports/plan";
-import type { Site } from "../../../inventory/site";
+import { renderFirewall } from "#components/host/firewall";
+import { planHost } from "#components/host/plan";
+import { layers } from "#components/layers";
+import { planPolicies } from "#components/network-policies/plan";
+import { renderServices } from "#components/ports/kinds/entrances/services";
+import { loginFaults, loginWarnings } from "#components/ports/logins";
+import { openingsOf, planServices } from "#components/ports/plan";
+import type { Site } from "#inventory/site";
 import { chartInventory } from "../../support/charts";
 import { siteOf } from "../../support/stacks";
 import { siteWith } from "../releases/charts/rendered-site";

@@ -1,18 +1,18 @@
 /** Where ports and addresses are, and the graph. That packets arrive is shown in test/lab/network/ports.test.ts. */
 import { expect, test } from "vitest";
-import { planAddresses } from "../../../components/service-addresses/plan";
-import { renderPools } from "../../../components/service-addresses/render";
-import { planHost } from "../../../components/host/plan";
-import { webAppUrl, planListeners, proxyHosts } from "../../../components/loadbalancer/plan";
-import { renderBalancer } from "../../../components/loadbalancer/render";
-import { fingerprintOf } from "../../../components/migrations/digests";
-import { missingServiceFaults, planServices } from "../../../components/ports/plan";
-import { Ports } from "../../../components/ports/ports";
-import { deadEndFindings } from "../../../components/ports/validate-containers";
-import { layers } from "../../../components/layers";
-import { draftOf } from "../../../inventory/draft";
-import type { Site } from "../../../inventory/site";
-import { twinServices } from "../../../lab/twin/service-addresses";
+import { planAddresses } from "#components/service-addresses/plan";
+import { renderPools } from "#components/service-addresses/render";
+import { planHost } from "#components/host/plan";
+import { webAppUrl, planListeners, proxyHosts } from "#components/loadbalancer/plan";
+import { renderBalancer } from "#components/loadbalancer/render";
+import { fingerprintOf } from "#components/migrations/digests";
+import { missingServiceFaults, planServices } from "#components/ports/plan";
+import { Ports } from "#components/ports/ports";
+import { deadEndFindings } from "#components/ports/validate-containers";
+import { layers } from "#components/layers";
+import { draftOf } from "#inventory/draft";
+import type { Site } from "#inventory/site";
+import { twinServices } from "#lab/twin/service-addresses";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { record } from "../../support/record";
@@ -33,7 +33,7 @@ const siteOf = (hosts: Record<string, Part>, fields: object, more = {}) =>
   inventoryOf(hosts, { releases: { app: { chart: "charts/visits", ...fields } }, ...more });
 const portsOf = (site: Site) =>
   Object.fromEntries(
-    proxyHosts(site).map((it) => [it.name, planListeners(site, it).map(({ port }) => port)]),
+    proxyHosts(site).map((host) => [host.name, planListeners(site, host).map(({ port }) => port)]),
   );
 const expose = [{ port: 1883 }, { port: 25, from: "internet" }, { port: 80 }];
 
@@ -189,10 +189,12 @@ test("MetalLB, its addresses, the release and its Services come in this order", 
     () => datacentreOf("home", { site, artifacts: everyArtifact() }).outputs,
   );
   const addon = "croft:kubernetes:Addon";
-  expect(recording.one(addon, "addresses-pools").dependsOn).toEqual([`${addon} addresses-metallb`]);
+  expect(recording.lookUp(addon, "addresses-pools").dependsOn).toEqual([
+    `${addon} addresses-metallb`,
+  ]);
   const objects = recording.resources.find(({ type }) => type.endsWith(":ReleaseObjects"));
   expect(objects?.dependsOn).toContain(`${addon} addresses-pools`);
-  expect(recording.one("croft:ports:Entrances", "ports-app").dependsOn).toEqual([
+  expect(recording.lookUp("croft:ports:Entrances", "ports-app").dependsOn).toEqual([
     "kubernetes:helm.sh/v3:Release releases-app",
   ]);
   expect(recording.names).toContain("croft:loadbalancer:LoadBalancer balancer-node");

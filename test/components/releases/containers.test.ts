@@ -7,14 +7,14 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { catalogue } from "../../../artifacts/catalogue";
-import { statedIn, versionsOf } from "../../../artifacts/stated";
-import { imageFaults } from "../../../components/releases/containers/images";
-import { secretValueFaults } from "../../../components/releases/secrets/values";
-import { claimName, podLabels } from "../../../components/releases/containers/containers";
-import { generatedSecret } from "../../../components/releases/secrets/secrets";
-import { claimsVolumes } from "../../../components/volumes/plan";
-import { parseImage } from "../../../inventory/image-reference";
+import { catalogue } from "#artifacts/catalogue";
+import { statedIn, versionsOf } from "#artifacts/stated";
+import { imageFaults } from "#components/releases/containers/images";
+import { secretValueFaults } from "#components/releases/secrets/values";
+import { claimName, podLabels } from "#components/releases/containers/containers";
+import { generatedSecret } from "#components/releases/secrets/secrets";
+import { claimsVolumes } from "#components/volumes/plan";
+import { parseImage } from "#inventory/image-reference";
 import { everyArtifact } from "../../support/artifacts";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { pod, renderedChart } from "../support/rendered-chart";
@@ -99,7 +99,7 @@ test("secret values are Pulumi secrets, and a chart's Secret comes before it", a
     ["releases-wiki", "charts/visits", ["values.mail[1]"]],
     ["releases-wiki.secrets", "charts/programs", ["values.secrets"]],
   ]);
-  const { inputs, dependsOn } = made.one("croft:releases:ReleaseObjects", "releases-wiki");
+  const { inputs, dependsOn } = made.lookUp("croft:releases:ReleaseObjects", "releases-wiki");
   expect(inputs["values"]).toMatchObject({ mail: ["x", "me:value of wiki.smtp"] });
   expect(dependsOn).toContain(`${helm} releases-wiki.secrets`);
 });

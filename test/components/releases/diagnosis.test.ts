@@ -1,10 +1,10 @@
 /** What is said about pods that are not ready. That a kubelet reports them so is shown on the lab. */
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import type { Pod } from "../../../components/kubernetes/live/pods/pod";
-import { diagnosePods, latestPods } from "../../../components/releases/diagnosis/diagnose";
-import { logOf, quotableLines } from "../../../components/releases/diagnosis/logs";
-import type { HostAccess } from "../../../provider/access";
+import type { Pod } from "#components/kubernetes/live/pods/pod";
+import { diagnosePods, latestPods } from "#components/releases/diagnosis/diagnose";
+import { logOf, quotableLines } from "#components/releases/diagnosis/logs";
+import type { HostAccess } from "#provider/access";
 import { eventOf, exited, podOf, probed, ready, running, waiting } from "./pod-states";
 
 test.each<[string, string, string, string[]]>([

@@ -1,8 +1,8 @@
 /** A new seed on existing data. The scripts run in the real shell; test/lab/setup/plain-pulumi has a real database. */
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { kind } from "../../../components/releases/kinds/release-data/kind";
-import type { ReleaseDataInputs } from "../../../components/releases/kinds/release-data/resource";
+import { kind } from "#components/releases/kinds/release-data/kind";
+import type { ReleaseDataInputs } from "#components/releases/kinds/release-data/resource";
 import { recordingOf, stackDocument } from "../../support/stacks";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
@@ -16,7 +16,7 @@ async function siteWith(files: Record<string, string>, more = {}) {
   const releases = structuredClone({ wiki: { ...wiki, ...more } });
   const recording = await recordingOf({ ...stackDocument("lab"), releases });
   const first = {
-    ...(recording.one(kind.type, "releases").inputs as unknown as ReleaseDataInputs),
+    ...(recording.lookUp(kind.type, "releases").inputs as unknown as ReleaseDataInputs),
     directory: join(host.folder, "volumes"),
   };
   await kind.create(host, first);

@@ -3,12 +3,8 @@ import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { chartDigest } from "../../../components/releases/charts/digest";
-import {
-  nextRun,
-  parseSchedule,
-  type Schedule,
-} from "../../../components/releases/containers/schedule";
+import { chartDigest } from "#components/releases/charts/digest";
+import { nextRun, parseSchedule, type Schedule } from "#components/releases/containers/schedule";
 import { has } from "../../support/prerequisites";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { renderedChart } from "../support/rendered-chart";
@@ -111,7 +107,7 @@ test("only a release with jobs depends on their template", async () => {
   rmSync(join(without, "templates/cronjobs.yaml"));
   const recording = await recordingOf(documentWith({ app, job }));
   const inputsOf = (name: string) =>
-    recording.one("kubernetes:helm.sh/v3:Release", `releases-${name}`).inputs;
+    recording.lookUp("kubernetes:helm.sh/v3:Release", `releases-${name}`).inputs;
   const digest = "values.global.chartDigest";
   expect(inputsOf("app")).toHaveProperty(digest, chartDigest(without));
   expect(inputsOf("job")).toHaveProperty(digest, chartDigest("charts/programs"));

@@ -1,10 +1,10 @@
 /** Which folders an edit leaves behind, for paths and charts. release-data.test.ts has the claims of images, and the refusals. */
 import { expect, test } from "vitest";
-import { leftVolumes } from "../../../components/releases/data/left-volumes";
-import { formerMounts } from "../../../components/migrations/release-data";
-import { planMounts } from "../../../components/releases/data/mount-plan";
-import type { DataVolumes } from "../../../components/releases/data/mounts";
-import { planDataPlaces } from "../../../components/releases/data/places";
+import { leftVolumes } from "#components/releases/data/left-volumes";
+import { formerMounts } from "#components/migrations/release-data";
+import { planMounts } from "#components/releases/data/mount-plan";
+import type { DataVolumes } from "#components/releases/data/mounts";
+import { planDataPlaces } from "#components/releases/data/places";
 import { siteOf } from "../../commands/host/site";
 import { siteWith } from "./charts/rendered-site";
 

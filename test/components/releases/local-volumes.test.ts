@@ -3,12 +3,12 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } f
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { kind as guard } from "../../../components/releases/kinds/release-data/kind";
-import type { ReleaseDataInputs } from "../../../components/releases/kinds/release-data/resource";
-import { kind as folders } from "../../../components/volumes/kinds/local-volumes/kind";
-import { planLocalVolumes } from "../../../components/volumes/plan";
-import type { HostAccess } from "../../../provider/access";
-import type { Reader, Script, Session } from "../../../provider/kind";
+import { kind as guard } from "#components/releases/kinds/release-data/kind";
+import type { ReleaseDataInputs } from "#components/releases/kinds/release-data/resource";
+import { kind as folders } from "#components/volumes/kinds/local-volumes/kind";
+import { planLocalVolumes } from "#components/volumes/plan";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Script, Session } from "#provider/kind";
 import { ancestors } from "../../support/graph";
 import { has } from "../../support/prerequisites";
 import { documentOf, recordingOf, siteOf } from "../../support/stacks";
@@ -65,7 +65,8 @@ const movedFrom = (location: string) => `${location}/${claim}/before-move-1/tabl
 const restored = (location: string) => `${location}/${claim}/restored`;
 
 const guarding = async (document: Parameters<typeof recordingOf>[0]) =>
-  (await recordingOf(document)).one(guard.type, "releases").inputs as unknown as ReleaseDataInputs;
+  (await recordingOf(document)).lookUp(guard.type, "releases")
+    .inputs as unknown as ReleaseDataInputs;
 
 type Document = ReturnType<typeof inventory>;
 
@@ -91,7 +92,7 @@ test.runIf(has("helm"))("the pod starts only where the folder is, and has no cla
 test("two nodes need no shared filesystem and no provisioner for it", async () => {
   const { resources } = await recordingOf(inventory("b", { nfs: undefined }));
   const before = [...ancestors(resources).get("kubernetes:helm.sh/v3:Release releases-wiki")!];
-  expect(before.filter((one) => one.endsWith(" volumes")).sort()).toEqual([
+  expect(before.filter((resource) => resource.endsWith(" volumes")).sort()).toEqual([
     "croft:volumes:LocalVolumes volumes",
     "croft:volumes:VolumesPlace volumes",
   ]);

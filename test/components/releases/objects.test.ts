@@ -3,11 +3,11 @@
  * shown by test/plugins/release-objects.
  */
 import { expect, test } from "vitest";
-import { differingFields } from "../../../components/kubernetes/live/addons/object-differences";
-import { chartMetadata } from "../../../components/releases/charts/metadata";
-import { releasedObjects } from "../../../components/releases/live/manifest";
-import { descriptionOf } from "../../../components/releases/kinds/release-objects/revision";
-import { imageNodes } from "../../../components/releases/upgrade/plan";
+import { differingFields } from "#components/kubernetes/live/addons/object-differences";
+import { chartMetadata } from "#components/releases/charts/metadata";
+import { releasedObjects } from "#components/releases/live/manifest";
+import { descriptionOf } from "#components/releases/kinds/release-objects/revision";
+import { imageNodes } from "#components/releases/upgrade/plan";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { record } from "../../support/record";
@@ -136,13 +136,13 @@ test("edited objects are restored before Helm upgrades their release, and a rele
     () => void datacentreOf("small", { site, artifacts: everyArtifact() }),
   );
   const type = "croft:releases:ReleaseObjects";
-  const row = graph.one(type, "releases-page");
+  const row = graph.lookUp(type, "releases-page");
   const release = "kubernetes:helm.sh/v3:Release";
-  expect(graph.one(release, "releases-page").dependsOn).toContain(`${type} releases-page`);
-  expect(graph.one(type, "releases-next").dependsOn).toContain(`${release} releases-page`);
-  expect(graph.one(release, "releases-next").dependsOn).toContain(`${type} releases-next`);
+  expect(graph.lookUp(release, "releases-page").dependsOn).toContain(`${type} releases-page`);
+  expect(graph.lookUp(type, "releases-next").dependsOn).toContain(`${release} releases-page`);
+  expect(graph.lookUp(release, "releases-next").dependsOn).toContain(`${type} releases-next`);
   const { kubeconfig, values, ...plain } = row.inputs;
-  expect(values).toEqual(graph.one(release, "releases-page").inputs["values"]);
+  expect(values).toEqual(graph.lookUp(release, "releases-page").inputs["values"]);
   expect(kubeconfig).toContain("https://192.0.2.11:6443");
   expect(plain).toEqual({
     cluster: "small",

@@ -2,8 +2,8 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { chartDigest } from "../../../components/releases/charts/digest";
-import { type ChartRelease, planReleases, withCharts } from "../../../components/releases/plan";
+import { chartDigest } from "#components/releases/charts/digest";
+import { type ChartRelease, planReleases, withCharts } from "#components/releases/plan";
 
 const first = { name: "traefik", namespace: "edge", chart: "charts/traefik", values: { a: 1 } };
 const second = {
@@ -69,11 +69,11 @@ test("a chart's digest depends on the content of its files, and nothing else", (
 });
 
 test("moving bytes from one file of a chart to another changes its digest", () => {
-  const one = mkdtempSync(join(tmpdir(), "chart-"));
-  const other = mkdtempSync(join(tmpdir(), "chart-"));
-  writeFileSync(join(one, "a"), "xy");
-  writeFileSync(join(one, "b"), "");
-  writeFileSync(join(other, "a"), "x");
-  writeFileSync(join(other, "b"), "y");
-  expect(chartDigest(one)).not.toBe(chartDigest(other));
+  const first = mkdtempSync(join(tmpdir(), "chart-"));
+  const second = mkdtempSync(join(tmpdir(), "chart-"));
+  writeFileSync(join(first, "a"), "xy");
+  writeFileSync(join(first, "b"), "");
+  writeFileSync(join(second, "a"), "x");
+  writeFileSync(join(second, "b"), "y");
+  expect(chartDigest(first)).not.toBe(chartDigest(second));
 });

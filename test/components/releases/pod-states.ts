@@ -1,5 +1,5 @@
 /** Pods as the API has them. applications/failures has those of a real kubelet. */
-import type { Pod } from "../../../components/kubernetes/live/pods/pod";
+import type { Pod } from "#components/kubernetes/live/pods/pod";
 
 /** Of the cluster, in milliseconds since 1970. */
 export const timeAt = (second: number) => Date.UTC(2027, 0, 1) + second * 1000;

@@ -1,8 +1,8 @@
 /** That the warning reaches a preview is tested in the lab, with the names. */
 import { expect, test } from "vitest";
-import type { KubernetesApi } from "../../../components/kubernetes/live/api/api";
-import { releasedObjects } from "../../../components/releases/live/manifest";
-import { policyWarnings } from "../../../components/releases/kinds/release-objects/policies";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { releasedObjects } from "#components/releases/live/manifest";
+import { policyWarnings } from "#components/releases/kinds/release-objects/policies";
 
 /** @param paths those of the objects that the cluster has */
 function warningsOf(kinds: string[], ...paths: string[]): Promise<string[]> {

@@ -1,9 +1,9 @@
 /** The fields of probes. What the kubelet does with them is shown in test/lab/applications/hung-applications.test.ts. */
 import { expect, test } from "vitest";
-import { renderContextOf } from "../../../components/releases/artifacts";
-import { planContainers } from "../../../components/releases/containers/containers";
-import { renderProbes } from "../../../components/releases/render/probes";
-import type { ContainerConfig } from "../../../components/releases/schema/container";
+import { renderContextOf } from "#components/releases/artifacts";
+import { planContainers } from "#components/releases/containers/containers";
+import { renderProbes } from "#components/releases/render/probes";
+import type { ContainerConfig } from "#components/releases/schema/container";
 import { everyArtifact } from "../../support/artifacts";
 import { chartInventory } from "../../support/charts";
 import { siteOf } from "../../support/stacks";

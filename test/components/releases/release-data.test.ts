@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { kind } from "../../../components/releases/kinds/release-data/kind";
-import type { ReleaseDataInputs } from "../../../components/releases/kinds/release-data/resource";
+import { kind } from "#components/releases/kinds/release-data/kind";
+import type { ReleaseDataInputs } from "#components/releases/kinds/release-data/resource";
 import { ancestors } from "../../support/graph";
 import { recordingOf, stackDocument } from "../../support/stacks";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -30,7 +30,7 @@ async function change(from: object, to: object, filled: string[] | undefined, mo
     writeFileSync(join(directory, claim, "data/table"), "");
   }
   const inputs = async (releases: object, rest = {}) => ({
-    ...((await recorded(releases, rest)).one(kind.type, "releases")
+    ...((await recorded(releases, rest)).lookUp(kind.type, "releases")
       .inputs as unknown as ReleaseDataInputs),
     directory,
   });
@@ -49,7 +49,7 @@ test("every release waits for the guard, whose digests of secrets are secret", a
     expect([
       ...ancestors(made.resources).get(`kubernetes:helm.sh/v3:Release releases-${name}`)!,
     ]).toContain(`${kind.type} releases`);
-  expect(made.one(kind.type, "releases").secrets).toEqual(["generated", "secrets"]);
+  expect(made.lookUp(kind.type, "releases").secrets).toEqual(["generated", "secrets"]);
 });
 
 describe("a volume with data", () => {

@@ -1,9 +1,6 @@
 import { expect, test } from "vitest";
-import {
-  addedValues,
-  descriptionOf,
-} from "../../../components/releases/kinds/release-objects/revision";
-import type { StoredRelease } from "../../../components/kubernetes/live/api/helm-records";
+import { addedValues, descriptionOf } from "#components/releases/kinds/release-objects/revision";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 
 const declared = { greeting: "hello", global: { chartDigest: "ab" }, tags: ["a"] };
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sharedWriterWarnings } from "../../../components/releases/data/shared-writers";
+import { sharedWriterWarnings } from "#components/releases/data/shared-writers";
 import { siteOf, stackDocument } from "../../support/stacks";
 
 const lab = stackDocument("lab");

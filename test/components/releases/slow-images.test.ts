@@ -1,6 +1,6 @@
 /** When Helm gets another attempt. That the engine then makes one is shown on the lab. */
 import { expect, onTestFinished, test, vi } from "vitest";
-import { SlowImages } from "../../../components/releases/install/slow-images";
+import { SlowImages } from "#components/releases/install/slow-images";
 
 /** Events of one container, each with the seconds since Helm began. */
 type Events = Readonly<Record<string, number>>;

@@ -1,17 +1,14 @@
 /** How long pods may take to stop, what they wait for before they start, and what `pulumi up` waits for. */
 import { describe, expect, test, vi } from "vitest";
-import { siteStopSeconds } from "../../../components/kubernetes/plan";
-import { renderKubeletFiles } from "../../../components/kubernetes/render-kubelet";
-import { describeOperation, thisProcess } from "../../../components/lifecycle/lease";
-import { renderContextOf } from "../../../components/releases/artifacts";
-import { planAwaitedFolders } from "../../../components/releases/data/host-folders";
-import { helmSecondsOf } from "../../../components/releases/install/slow-images";
-import {
-  awaitForeignLease,
-  foreignLease,
-} from "../../../components/releases/kinds/release-objects/busy";
-import { unmountedProbe } from "../../../components/releases/live/unmounted";
-import { renderContainers } from "../../../components/releases/render";
+import { siteStopSeconds } from "#components/kubernetes/plan";
+import { renderKubeletFiles } from "#components/kubernetes/render-kubelet";
+import { describeOperation, thisProcess } from "#components/lifecycle/lease";
+import { renderContextOf } from "#components/releases/artifacts";
+import { planAwaitedFolders } from "#components/releases/data/host-folders";
+import { helmSecondsOf } from "#components/releases/install/slow-images";
+import { awaitForeignLease, foreignLease } from "#components/releases/kinds/release-objects/busy";
+import { unmountedProbe } from "#components/releases/live/unmounted";
+import { renderContainers } from "#components/releases/render";
 import { everyArtifact } from "../../support/artifacts";
 import { scriptFrom } from "../../support/scripts";
 import { documentOf, siteOf, stackDocument } from "../../support/stacks";

@@ -3,7 +3,7 @@
  * write them.
  */
 import { expect, test } from "vitest";
-import { unreadyPods } from "../../../components/releases/kinds/release-objects/unready";
+import { unreadyPods } from "#components/releases/kinds/release-objects/unready";
 
 const manifest = `apiVersion: apps/v1
 kind: Deployment
@@ -92,8 +92,8 @@ test.each<[string, object, string]>([
     alone({ ready: true, state: { running: {} } }),
     "is not ready",
   ],
-])("a pod that is not ready: %s", async (_, one, text) =>
-  expect(await reported([one])).toEqual([`pod page-1: ${text}`]),
+])("a pod that is not ready: %s", async (_, object, text) =>
+  expect(await reported([object])).toEqual([`pod page-1: ${text}`]),
 );
 
 test("ready, completed and deleted pods are not reported, and a pod of two workloads only once", async () => {

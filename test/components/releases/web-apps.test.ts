@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Get } from "../../../components/kubernetes/live/api/helm-records";
-import { askWebApps } from "../../../components/releases/upgrade/web-apps";
+import type { Get } from "#components/kubernetes/live/api/helm-records";
+import { askWebApps } from "#components/releases/upgrade/web-apps";
 import { access, FakeSession, type Hosts } from "../kubernetes/fake-session";
 
 const app = { hostname: "wiki.home.internal", path: "/", service: "wiki", port: 80 };

@@ -3,9 +3,9 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
-import { projectRoot } from "../../../lab/paths";
-import { runLocally } from "../../../lab/plugins/command/local-run";
-import { runOf } from "../../../lab/plugins/command/run";
+import { projectRoot } from "#lab/paths";
+import { runLocally } from "#lab/plugins/command/local-run";
+import { runOf } from "#lab/plugins/command/run";
 import { Sshd } from "../../provider/support/sshd";
 import { has } from "../../support/prerequisites";
 

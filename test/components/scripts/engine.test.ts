@@ -8,8 +8,8 @@ import * as fs from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
-import { packageVersion } from "../../../lab/plugins/package-version";
-import { projectRoot } from "../../../lab/paths";
+import { packageVersion } from "#lab/plugins/package-version";
+import { projectRoot } from "#lab/paths";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
 import { standInProject, type EngineProject } from "../../support/engine-project";
@@ -28,7 +28,7 @@ for (const host of site.hosts) {
   const files = { "/var/lib/other": "", ...prepareScripts(site, host).files };
   hosts[host.name] = { ready: [new Files(host.name, { access: accessOf(host), set: "host", files })] };
 }
-if (site.scripts) new Scripts("scripts", { site, hosts, standsOn: [] });
+if (site.scripts) new Scripts("scripts", { site, hosts, prerequisites: [] });
 `;
 
 const note = (entry: string) => `echo '${entry}' >>/var/lib/ran`;
@@ -116,7 +116,7 @@ describe.runIf(has("sshd", "engine", "sudo"))("scripts", { timeout: 480_000 }, (
     const state = await engine.pulumi("stack", "export", "--show-secrets");
     expect(state).not.toContain("PRIVATE KEY");
     const { deployment } = JSON.parse(state) as { deployment: { resources: { inputs: object }[] } };
-    const inputs = JSON.stringify(deployment.resources.map((one) => one.inputs));
+    const inputs = JSON.stringify(deployment.resources.map((resource) => resource.inputs));
     for (const path of [gate.folder, engine.folder, projectRoot()])
       expect(inputs).not.toContain(`"${path}`);
   });

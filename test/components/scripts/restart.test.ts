@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { shellScripts } from "../../../provider/shell-file";
+import { shellScripts } from "#provider/shell-file";
 import { afterFile } from "../../support/cleanup";
 
 test("a script that reboots its host does so once in a run", () => {

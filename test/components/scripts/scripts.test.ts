@@ -1,6 +1,6 @@
 /** Scripts and packages in the graph. What the engine and hosts make of it is in engine.test.ts. */
 import { expect, test } from "vitest";
-import { HostCommand } from "../../../components/scripts/host-command";
+import { HostCommand } from "#components/scripts/host-command";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
@@ -31,7 +31,9 @@ test("a script waits for its host, the mesh, shared files, and those written bef
   const nfs = { host: "two", directory: "/srv/share", mountPoint: "/srv/home" };
   const { resources } = await graph({ nfs, scripts: { z: { create }, a: { create } } });
   const before = [...ancestors(resources).get(`${HostCommand.type} a@one`)!];
-  expect(before.filter((one) => one.startsWith("command:"))).toEqual([`${HostCommand.type} z@one`]);
+  expect(before.filter((resource) => resource.startsWith("command:"))).toEqual([
+    `${HostCommand.type} z@one`,
+  ]);
   expect(before).toEqual(
     expect.arrayContaining([
       "croft:host:Files one",
@@ -50,10 +52,10 @@ test("a site without scripts has nothing of the plugin", async () => {
 test("the packages of a class are installed with Croft's own, on its hosts only", async () => {
   const architecture = "amd64";
   const classes = { one: { architecture }, two: { architecture, packages: ["htop", "curl"] } };
-  const [one, three, two] = (await graph({ classes }))
+  const [first, three, two] = (await graph({ classes }))
     .of("croft:host:Packages")
     .map(({ inputs }) => inputs["packages"] as object);
-  expect(one).not.toHaveProperty("htop");
-  expect(two).toEqual({ ...one, htop: "" });
+  expect(first).not.toHaveProperty("htop");
+  expect(two).toEqual({ ...first, htop: "" });
   expect(three).toEqual(two);
 });

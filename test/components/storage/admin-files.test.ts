@@ -1,16 +1,13 @@
 /** ceph.conf and admin key of a storage host. That Ceph accepts copied ones is shown on machines. */
 import { expect, test } from "vitest";
-import {
-  type Known,
-  describeAdminFiles,
-} from "../../../components/storage/kinds/ceph-host/admin-files";
-import { kind } from "../../../components/storage/kinds/ceph-host/kind";
-import type { CephHostInputs } from "../../../components/storage/kinds/ceph-host/resource";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { settled } from "../../../components/storage/live/settled";
-import type { HostAccess } from "../../../provider/access";
-import type { Script } from "../../../provider/kind";
-import { SilentError } from "../../../provider/silence";
+import { type Known, describeAdminFiles } from "#components/storage/kinds/ceph-host/admin-files";
+import { kind } from "#components/storage/kinds/ceph-host/kind";
+import type { CephHostInputs } from "#components/storage/kinds/ceph-host/resource";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { settled } from "#components/storage/live/settled";
+import type { HostAccess } from "#provider/access";
+import type { Script } from "#provider/kind";
+import { SilentError } from "#provider/silence";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { documents, facts } from "./golden-cluster";
 

@@ -1,7 +1,7 @@
 /** Which hosts run a bootstrap, and which are left alone. That cephadm creates a cluster is shown on machines. */
 import { expect, test } from "vitest";
-import { bootstrap } from "../../../components/storage/kinds/ceph-cluster/bootstrap";
-import type { CephClusterInputs } from "../../../components/storage/kinds/ceph-cluster/resource";
+import { bootstrap } from "#components/storage/kinds/ceph-cluster/bootstrap";
+import type { CephClusterInputs } from "#components/storage/kinds/ceph-cluster/resource";
 import { FakeSession, access, type Hosts } from "../kubernetes/fake-session";
 
 const fsid = "58008053-45af-86fa-9751-e7f6148e6658";

@@ -1,16 +1,16 @@
 /** Creating a Ceph cluster where one already exists. That cephadm creates one is shown on machines. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/storage/kinds/ceph-cluster/kind";
-import type { CephClusterInputs } from "../../../components/storage/kinds/ceph-cluster/resource";
-import { orchestratorCommands } from "../../../components/storage/kinds/ceph-cluster/settings";
-import { kind as filesystem } from "../../../components/storage/kinds/ceph-filesystem/kind";
-import { kind as host } from "../../../components/storage/kinds/ceph-host/kind";
-import type { CephCommand } from "../../../components/storage/live/commands";
-import { clearClusterCache, readCluster } from "../../../components/storage/live/read-cluster";
-import { settled } from "../../../components/storage/live/settled";
-import type { HostAccess } from "../../../provider/access";
-import type { Script } from "../../../provider/kind";
-import { SilentError } from "../../../provider/silence";
+import { kind } from "#components/storage/kinds/ceph-cluster/kind";
+import type { CephClusterInputs } from "#components/storage/kinds/ceph-cluster/resource";
+import { orchestratorCommands } from "#components/storage/kinds/ceph-cluster/settings";
+import { kind as filesystem } from "#components/storage/kinds/ceph-filesystem/kind";
+import { kind as host } from "#components/storage/kinds/ceph-host/kind";
+import type { CephCommand } from "#components/storage/live/commands";
+import { clearClusterCache, readCluster } from "#components/storage/live/read-cluster";
+import { settled } from "#components/storage/live/settled";
+import type { HostAccess } from "#provider/access";
+import type { Script } from "#provider/kind";
+import { SilentError } from "#provider/silence";
 import { FakeSession, access } from "../kubernetes/fake-session";
 import { documents } from "./golden-cluster";
 

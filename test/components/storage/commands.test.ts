@@ -1,7 +1,7 @@
 /** How a command reaches a cluster. What the commands do is shown on machines. */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { ceph } from "../../../components/storage/live/commands";
+import type { HostAccess } from "#provider/access";
+import { ceph } from "#components/storage/live/commands";
 import { FakeSession, access } from "../kubernetes/fake-session";
 import { text } from "./golden-cluster";
 

@@ -1,9 +1,9 @@
 /** The CRUSH map: weights and locations of OSDs, and the failure domains of rules. */
 import { expect, test } from "vitest";
-import { moveCommands } from "../../../components/storage/kinds/ceph-osd/kind";
-import { domainOf, weightBySize, describeWeight } from "../../../components/storage/live/crush";
-import type { ClusterFacts } from "../../../components/storage/live/facts";
-import { spreadOverHosts } from "../../../components/storage/live/pools";
+import { moveCommands } from "#components/storage/kinds/ceph-osd/kind";
+import { domainOf, weightBySize, describeWeight } from "#components/storage/live/crush";
+import type { ClusterFacts } from "#components/storage/live/facts";
+import { spreadOverHosts } from "#components/storage/live/pools";
 import { after, documents, facts, tampered } from "./golden-cluster";
 
 // Broken by: comparing Ceph's rounded weight for equality, which would always be a difference.

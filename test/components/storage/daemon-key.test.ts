@@ -3,8 +3,8 @@
  * lab.
  */
 import { expect, test } from "vitest";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { keyStatus, restoreKey } from "../../../components/storage/live/daemon-key";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { keyStatus, restoreKey } from "#components/storage/live/daemon-key";
 import { FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { text } from "./golden-cluster";
@@ -32,7 +32,7 @@ async function commandsSent(keyring: string): Promise<string[]> {
   };
   const { members, access } = osdInputs;
   await restoreKey(session, members, access, "F", "osd.1");
-  return session.ran.map(({ stdin }) => stdin).filter((it) => it !== "");
+  return session.ran.map(({ stdin }) => stdin).filter((input) => input !== "");
 }
 
 test("the monitors get the key that the OSD has", async () => {

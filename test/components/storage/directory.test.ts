@@ -7,9 +7,9 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } fr
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Reader, Session } from "../../../provider/kind";
-import { kind } from "../../../components/storage/kinds/ceph-directory/kind";
-import { settled } from "../../../components/storage/live/settled";
+import type { Reader, Session } from "#provider/kind";
+import { kind } from "#components/storage/kinds/ceph-directory/kind";
+import { settled } from "#components/storage/live/settled";
 import { access } from "../kubernetes/fake-session";
 
 let folder: string;

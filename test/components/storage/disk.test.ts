@@ -7,7 +7,7 @@ import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { READ_DISK, diskRefusal, parseDisk } from "../../../components/storage/live/disk";
+import { READ_DISK, diskRefusal, parseDisk } from "#components/storage/live/disk";
 import { needs } from "../../support/prerequisites";
 
 needs("python");

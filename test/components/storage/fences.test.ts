@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { parseNode } from "../../../components/kubernetes/live/node/node-object";
-import { isBlocked, withFencesOf, withoutFences } from "../../../components/storage/fencing/caps";
+import { parseNode } from "#components/kubernetes/live/node/node-object";
+import { isBlocked, withFencesOf, withoutFences } from "#components/storage/fencing/caps";
 
 const declared = { mds: "allow rw fsname=home", mon: "allow r fsname=home" };
 const fenced = {

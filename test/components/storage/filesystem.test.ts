@@ -1,11 +1,11 @@
 /** The commands that make a filesystem as declared. That Ceph accepts them is shown on machines. */
 import { expect, test } from "vitest";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
 import {
   filesystemCommands,
   kind,
   recoveryCommands,
-} from "../../../components/storage/kinds/ceph-filesystem/kind";
+} from "#components/storage/kinds/ceph-filesystem/kind";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { after, documents, facts } from "./golden-cluster";
 
@@ -41,7 +41,11 @@ test("a filesystem is created once, and only differences are changed", () => {
     { prefix: "osd pool set", pool: "cephfs.home.data", var: "size", val: "2" },
     { prefix: "osd pool set", pool: "cephfs.home.data", var: "min_size", val: "1" },
   ]);
-  const failed = facts.filesystems.map((one) => ({ ...one, ranks: 2, joinable: false }));
+  const failed = facts.filesystems.map((filesystem) => ({
+    ...filesystem,
+    ranks: 2,
+    joinable: false,
+  }));
   const repair = filesystemCommands(wanted, { ...facts, filesystems: failed });
   expect(repair.map(({ command }) => command)).toEqual([
     { prefix: "fs set", fs_name: "home", var: "max_mds", val: "1", yes_i_really_mean_it: true },
@@ -50,8 +54,8 @@ test("a filesystem is created once, and only differences are changed", () => {
 });
 
 test("quotas that somebody has set are removed", () => {
-  const pools = facts.pools.map((one) =>
-    one.name === "cephfs.home.data" ? { ...one, quota: "1024 bytes" } : one,
+  const pools = facts.pools.map((pool) =>
+    pool.name === "cephfs.home.data" ? { ...pool, quota: "1024 bytes" } : pool,
   );
   const orders = filesystemCommands(wanted, { ...facts, pools });
   expect(orders.map(({ command }) => command)).toEqual([
@@ -112,7 +116,7 @@ test("a renamed pool gets its name back", async () => {
 
 // Broken by: creating a new one, which Ceph refuses since its pools are in use.
 test("a renamed filesystem gets its name back", () => {
-  const filesystems = facts.filesystems.map((one) => ({ ...one, name: "evil" }));
+  const filesystems = facts.filesystems.map((filesystem) => ({ ...filesystem, name: "evil" }));
   const orders = filesystemCommands(wanted, { ...facts, filesystems });
   expect(orders.map(({ command }) => command)).toEqual([
     { prefix: "fs fail", fs_name: "evil", yes_i_really_mean_it: true },

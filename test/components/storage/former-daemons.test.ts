@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { clearFormerDaemons } from "../../../components/storage/kinds/ceph-host/former-daemons";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { clearFormerDaemons } from "#components/storage/kinds/ceph-host/former-daemons";
 import { FakeSession } from "../kubernetes/fake-session";
 import { facts, text } from "./golden-cluster";
 import { osdInputs } from "./osd-inputs";

@@ -1,7 +1,7 @@
 /** The user of Ceph's image, made by the real `useradd` in a folder. Ubuntu's `install`, which needs it, is not run. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/storage/kinds/ceph-image/kind";
-import { settled } from "../../../components/storage/live/settled";
+import { kind } from "#components/storage/kinds/ceph-image/kind";
+import { settled } from "#components/storage/live/settled";
 import { scriptFrom } from "../../support/scripts";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";

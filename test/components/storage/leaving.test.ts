@@ -1,12 +1,12 @@
 /** What must hold before something is removed. That Ceph then releases it is shown on machines. */
 import { expect, test } from "vitest";
-import { lostRedundancyOf } from "../../../components/storage/live/health";
-import { drainRefusal } from "../../../components/storage/live/drain";
-import { kind } from "../../../components/storage/kinds/ceph-host/kind";
-import { orchestratorCrashed } from "../../../components/storage/kinds/ceph-host/leave";
-import { settled } from "../../../components/storage/live/settled";
-import { lastToLeave } from "../../../components/storage/kinds/ceph-service/kind";
-import { forgotten } from "../../../components/storage/kinds/ceph-service/restart";
+import { lostRedundancyOf } from "#components/storage/live/health";
+import { drainRefusal } from "#components/storage/live/drain";
+import { kind } from "#components/storage/kinds/ceph-host/kind";
+import { orchestratorCrashed } from "#components/storage/kinds/ceph-host/leave";
+import { settled } from "#components/storage/live/settled";
+import { lastToLeave } from "#components/storage/kinds/ceph-service/kind";
+import { forgotten } from "#components/storage/kinds/ceph-service/restart";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { facts } from "./golden-cluster";
@@ -25,7 +25,7 @@ test.each([
 test("a monitor that the others have forgotten is missing in the addresses that they hand out", () => {
   const knows = (...known: number[]) => ({
     ...facts,
-    configuration: `[global]\n\tmon_host = ${known.map((it) => `[v2:10.66.0.1${it}:3300/0,v1:10.66.0.1${it}:6789/0]`).join(" ")}\n`,
+    configuration: `[global]\n\tmon_host = ${known.map((number) => `[v2:10.66.0.1${number}:3300/0,v1:10.66.0.1${number}:6789/0]`).join(" ")}\n`,
   });
   expect(forgotten(knows(1, 2), ["node2", "node3"])).toEqual(["node3"]);
   expect(forgotten(knows(1, 2), ["node2"])).toEqual([]);

@@ -1,10 +1,10 @@
 /** cephadm deploys the tag that names the locked image on each host. That it obeys is shown in test/lab/setup/first-up. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/storage/kinds/ceph-cluster/kind";
-import type { CephClusterInputs } from "../../../components/storage/kinds/ceph-cluster/resource";
-import type { CephCommand } from "../../../components/storage/live/commands";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { settled } from "../../../components/storage/live/settled";
+import { kind } from "#components/storage/kinds/ceph-cluster/kind";
+import type { CephClusterInputs } from "#components/storage/kinds/ceph-cluster/resource";
+import type { CephCommand } from "#components/storage/live/commands";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { settled } from "#components/storage/live/settled";
 import { ancestors } from "../../support/graph";
 import { recordingOf, stackDocument } from "../../support/stacks";
 import { access, FakeSession } from "../kubernetes/fake-session";
@@ -103,14 +103,14 @@ test.each([
 
 // cephadm converts the tag as soon as it has a host, and podman pulls a tag that a host lacks. This site has a tiebreaker.
 test("every host has the tag before the cluster changes, and none joins before the conversion is off", async () => {
-  const { resources, one } = await recordingOf(stackDocument("towers"));
+  const { resources, lookUp } = await recordingOf(stackDocument("towers"));
   const before = ancestors(resources);
-  const { inputs } = one("croft:storage:CephCluster", "storage");
+  const { inputs } = lookUp("croft:storage:CephCluster", "storage");
   expect(inputs["config"]).toMatchObject({ [useRepoDigest]: "false" });
   const hosts = resources.filter(({ type }) => type === "croft:storage:CephHost");
   expect(hosts).toHaveLength(3);
   for (const { type, name } of hosts) {
-    expect(one("croft:storage:CephImage", name).inputs["reference"]).toBe(inputs["image"]);
+    expect(lookUp("croft:storage:CephImage", name).inputs["reference"]).toBe(inputs["image"]);
     expect(before.get("croft:storage:CephCluster storage")).toContain(
       `croft:storage:CephImage ${name}`,
     );

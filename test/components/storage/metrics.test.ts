@@ -1,10 +1,10 @@
 /** The managers' metrics: where they are exposed, and the order of the steps that enable them. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeEach, expect, test } from "vitest";
-import { kind } from "../../../components/storage/kinds/ceph-metrics/kind";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { settled } from "../../../components/storage/live/settled";
-import { SilentError } from "../../../provider/silence";
+import { kind } from "#components/storage/kinds/ceph-metrics/kind";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { settled } from "#components/storage/live/settled";
+import { SilentError } from "#provider/silence";
 import { access, begun, FakeSession } from "../kubernetes/fake-session";
 import { documents } from "./golden-cluster";
 

@@ -1,14 +1,14 @@
 /** Where the monitors are, and which of them may lead. test/lab/storage/two-storage-hosts shows what that is good for. */
 import { expect, test } from "vitest";
-import { electionCommands } from "../../../components/storage/kinds/ceph-service/election";
-import { planStorage } from "../../../components/storage/plan";
-import type { Storage } from "../../../components/storage/schema";
-import type { Host } from "../../../inventory/site";
+import { electionCommands } from "#components/storage/kinds/ceph-service/election";
+import { planStorage } from "#components/storage/plan";
+import type { Storage } from "#components/storage/schema";
+import type { Host } from "#inventory/site";
 import { host as anyHost, smallSite } from "../../support/site";
 
 const host: typeof anyHost = (...facts) => ({ ...anyHost(...facts), port: 22 });
 const [a8, i7] = [host("a8", 11, ["storage"]), host("i7", 12, ["storage"])];
-const rented = (one: Host): Host => ({ ...one, facing: "internet" });
+const rented = (host: Host): Host => ({ ...host, facing: "internet" });
 const edge = rented(host("edge", 20, ["control-plane"]));
 const door = host("door", 21, ["load-balancer"]);
 const nuc = host("nuc", 22, ["control-plane"]);
@@ -47,9 +47,10 @@ test.each<[string, Host[], Partial<Storage>, string, string?]>([
 
 test("a tiebreaker has neither other daemons nor the admin key", () => {
   const { services, administrators, hosts } = planOf([a8, edge, i7]);
-  expect([...services.slice(1).flatMap((one) => one.hosts), ...administrators]).not.toContain(
-    "edge",
-  );
+  expect([
+    ...services.slice(1).flatMap((service) => service.hosts),
+    ...administrators,
+  ]).not.toContain("edge");
   expect(hosts.at(-1)).toBe(edge);
 });
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { APPLY, READ } from "../../../components/storage/kinds/ceph-mount/kind";
+import { APPLY, READ } from "#components/storage/kinds/ceph-mount/kind";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 

@@ -1,8 +1,8 @@
 /** Users of the object storage. That a client can work with their keys is shown in test/lab/storage/object-storage. */
 import { expect, test } from "vitest";
-import { objectKeys } from "../../../components/storage/keys";
-import { kind as users } from "../../../components/storage/kinds/ceph-object-user/kind";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
+import { objectKeys } from "#components/storage/keys";
+import { kind as users } from "#components/storage/kinds/ceph-object-user/kind";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
 import { access } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { withGateways } from "./golden-cluster";
@@ -114,9 +114,9 @@ test("a user that leaves loses its keys, and its buckets stay", async () => {
 });
 
 test("keys have the form that S3 clients expect, and differ", () => {
-  const [one, other] = [objectKeys("one"), objectKeys("other")];
-  expect(one.accessKey).toMatch(/^[0-9A-F]{20}$/);
-  expect(one.secretKey).toMatch(/^[0-9A-Za-z]{40}$/);
-  expect(one.accessKey).not.toBe(other.accessKey);
-  expect(one.secretKey).not.toBe(other.secretKey);
+  const [first, second] = [objectKeys("one"), objectKeys("other")];
+  expect(first.accessKey).toMatch(/^[0-9A-F]{20}$/);
+  expect(first.secretKey).toMatch(/^[0-9A-Za-z]{40}$/);
+  expect(first.accessKey).not.toBe(second.accessKey);
+  expect(first.secretKey).not.toBe(second.secretKey);
 });

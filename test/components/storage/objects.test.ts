@@ -1,20 +1,17 @@
 /** Object storage: where its gateways are, and its pools. That Ceph accepts the commands is shown in test/lab/storage/object-storage. */
 import { expect, test } from "vitest";
-import { planHost } from "../../../components/host/plan";
-import { planListeners } from "../../../components/loadbalancer/plan";
-import { layers } from "../../../components/layers";
-import {
-  kind as store,
-  storeCommands,
-} from "../../../components/storage/kinds/ceph-object-store/kind";
-import { hostsRunning } from "../../../components/storage/kinds/ceph-service/living";
-import { liveSpecification } from "../../../components/storage/kinds/ceph-service/specification";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { parseFacts } from "../../../components/storage/live/parse-facts";
-import { gatewayHosts, objectPools, objectsUrl } from "../../../components/storage/objects";
-import { planStorage } from "../../../components/storage/plan";
-import { renderSpecification } from "../../../components/storage/render";
-import type { Host, Site } from "../../../inventory/site";
+import { planHost } from "#components/host/plan";
+import { planListeners } from "#components/loadbalancer/plan";
+import { layers } from "#components/layers";
+import { kind as store, storeCommands } from "#components/storage/kinds/ceph-object-store/kind";
+import { hostsRunning } from "#components/storage/kinds/ceph-service/living";
+import { liveSpecification } from "#components/storage/kinds/ceph-service/specification";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { parseFacts } from "#components/storage/live/parse-facts";
+import { gatewayHosts, objectPools, objectsUrl } from "#components/storage/objects";
+import { planStorage } from "#components/storage/plan";
+import { renderSpecification } from "#components/storage/render";
+import type { Host, Site } from "#inventory/site";
 import { ancestors, difference } from "../../support/graph";
 import { host, smallSite } from "../../support/site";
 import { recordingOf, stackDocument } from "../../support/stacks";
@@ -35,7 +32,7 @@ const [gate1, gate2] = small.hosts as [Host, Host];
 
 test("two storage hosts have a gateway, with memory for it, behind every balancer", () => {
   expect(gatewayHosts(small).map(({ name }) => name)).toEqual(["nas1", "nas2"]);
-  const memory = stores.map((one) => planHost(layers, small, one).minimumMemoryMiB);
+  const memory = stores.map((host) => planHost(layers, small, host).minimumMemoryMiB);
   expect(memory[0]! - memory[2]!).toBe(128);
   expect(planListeners(small, gate1).find(({ name }) => name === "objects")).toEqual({
     name: "objects",
@@ -54,7 +51,7 @@ test("buckets can be created in any region", () =>
 // Broken by: a balancer that takes the port on which the gateway of the same host listens.
 test("a balancer with a gateway of its own leaves the port to that", () => {
   const both = { ...stores[0]!, roles: ["load-balancer", "storage"] as const };
-  const names = (one: Host) => planListeners(siteWith([both, ...stores.slice(1)]), one);
+  const names = (host: Host) => planListeners(siteWith([both, ...stores.slice(1)]), host);
   expect(names(both).filter(({ name }) => name === "objects")).toEqual([]);
 });
 
@@ -77,7 +74,7 @@ test.each<[string, Site, string]>([
   ],
   [
     "a gateway in the mesh, if nothing is at home",
-    siteWith(stores.map((one) => ({ ...one, facing: "internet" }))),
+    siteWith(stores.map((host) => ({ ...host, facing: "internet" }))),
     "http://10.9.8.31:7480",
   ],
 ])("S3 clients are given %s", (_, site, url) => expect(objectsUrl(site)).toBe(url));
@@ -191,9 +188,11 @@ test("the lab with object storage: what is added, and in which order", async () 
       "croft:storage:CephOsd storage-node3.croft-node3-disk0",
     ]),
   );
-  const made = recording.one("croft:storage:CephObjectUser", "storage-objects-photos");
+  const made = recording.lookUp("croft:storage:CephObjectUser", "storage-objects-photos");
   expect(made.secrets).toEqual(["accessKey", "secretKey"]);
-  const pools = recording.one("croft:storage:CephObjectStore", "storage-objects").inputs["pools"];
+  const pools = recording.lookUp("croft:storage:CephObjectStore", "storage-objects").inputs[
+    "pools"
+  ];
   expect(Object.keys(pools as object).sort()).toEqual([...objectPools].sort());
   expect(recording.outputs["objects"]).toBe("http://10.77.0.10:7480");
   expect(recording.secretOutputs).toContain("objectUsers");

@@ -1,17 +1,14 @@
 /** A storage host that is declared offline: the cluster counts on its return until it leaves the inventory. */
 import { expect, test, vi } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import {
-  purgeOfflineOsds,
-  purgeRefusal,
-} from "../../../components/storage/kinds/ceph-host/give-up";
-import { kind as hostKind } from "../../../components/storage/kinds/ceph-host/kind";
-import { settled } from "../../../components/storage/live/settled";
-import { kind as osdKind } from "../../../components/storage/kinds/ceph-osd/kind";
-import { kind as serviceKind } from "../../../components/storage/kinds/ceph-service/kind";
-import { dead } from "../../../components/storage/kinds/ceph-service/restart";
-import { OfflineError } from "../../../provider/ssh/errors";
+import type { HostAccess } from "#provider/access";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { purgeOfflineOsds, purgeRefusal } from "#components/storage/kinds/ceph-host/give-up";
+import { kind as hostKind } from "#components/storage/kinds/ceph-host/kind";
+import { settled } from "#components/storage/live/settled";
+import { kind as osdKind } from "#components/storage/kinds/ceph-osd/kind";
+import { kind as serviceKind } from "#components/storage/kinds/ceph-service/kind";
+import { dead } from "#components/storage/kinds/ceph-service/restart";
+import { OfflineError } from "#provider/ssh/errors";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { documents, facts } from "./golden-cluster";
 import { osdInputs } from "./osd-inputs";

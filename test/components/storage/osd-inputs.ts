@@ -1,4 +1,4 @@
-import type { CephOsdInputs } from "../../../components/storage/kinds/ceph-osd/resource";
+import type { CephOsdInputs } from "#components/storage/kinds/ceph-osd/resource";
 import { access } from "../kubernetes/fake-session";
 
 /** An OSD on a disk of node1, as declared; tests change single fields. */

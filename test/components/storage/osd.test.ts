@@ -1,13 +1,13 @@
 /** Which disks a preview refuses. That Ceph creates an OSD on an accepted one is shown on machines. */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { READ_DISK } from "../../../components/storage/live/disk";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import type { Script } from "../../../provider/kind";
-import { addCommands } from "../../../components/storage/kinds/ceph-osd/add";
-import { CLEAR_LABELS, kind } from "../../../components/storage/kinds/ceph-osd/kind";
-import { clearLeftovers } from "../../../components/storage/kinds/ceph-osd/leftovers";
+import type { HostAccess } from "#provider/access";
+import { READ_DISK } from "#components/storage/live/disk";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import type { Script } from "#provider/kind";
+import { addCommands } from "#components/storage/kinds/ceph-osd/add";
+import { CLEAR_LABELS, kind } from "#components/storage/kinds/ceph-osd/kind";
+import { clearLeftovers } from "#components/storage/kinds/ceph-osd/leftovers";
 import { begun, FakeSession } from "../kubernetes/fake-session";
 import { documents, facts, text } from "./golden-cluster";
 import { osdInputs } from "./osd-inputs";

@@ -1,9 +1,9 @@
 /** The order in which hosts get a mount with Croft's options of ceph-fuse. test/lab/upgrades/moving-databases runs it on real hosts. */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/storage/kinds/ceph-remount/kind";
-import { renderClientFiles } from "../../../components/storage/render";
-import type { HostAccess } from "../../../provider/access";
-import type { Script } from "../../../provider/kind";
+import { kind } from "#components/storage/kinds/ceph-remount/kind";
+import { renderClientFiles } from "#components/storage/render";
+import type { HostAccess } from "#provider/access";
+import type { Script } from "#provider/kind";
 import { ancestors } from "../../support/graph";
 import { recordingOf, stackDocument } from "../../support/stacks";
 import { access, FakeSession } from "../kubernetes/fake-session";

@@ -1,10 +1,10 @@
 /** Regaining access to a cluster that answers no host. `cephadm`, which queries a monitor, is a stand-in. */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import type { RunOptions, Script } from "../../../provider/kind";
-import type { CephClusterInputs } from "../../../components/storage/kinds/ceph-cluster/resource";
-import { served } from "../../../components/storage/kinds/ceph-cluster/serving";
+import type { HostAccess } from "#provider/access";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import type { RunOptions, Script } from "#provider/kind";
+import type { CephClusterInputs } from "#components/storage/kinds/ceph-cluster/resource";
+import { served } from "#components/storage/kinds/ceph-cluster/serving";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { text } from "./golden-cluster";

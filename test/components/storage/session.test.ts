@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { EXECUTE, READ } from "../../../components/storage/live/session";
+import { EXECUTE, READ } from "#components/storage/live/session";
 import { needs } from "../../support/prerequisites";
 
 needs("python");

@@ -1,10 +1,7 @@
 /** What somebody has set on a cluster by hand: flags of its OSD map, and options of single daemons. */
 import { expect, test } from "vitest";
-import {
-  flagCommands,
-  maintenanceFlags,
-} from "../../../components/storage/kinds/ceph-cluster/settings";
-import { ownTargets } from "../../../components/storage/kinds/ceph-host/kind";
+import { flagCommands, maintenanceFlags } from "#components/storage/kinds/ceph-cluster/settings";
+import { ownTargets } from "#components/storage/kinds/ceph-host/kind";
 import { after, documents, facts, tampered } from "./golden-cluster";
 
 test("of the OSD map's flags, only those for maintenance are removed", () => {

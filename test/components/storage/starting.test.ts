@@ -1,12 +1,12 @@
 /** Stopped daemons are started again, even if they are masked. `systemctl` is a stand-in. */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { READ_DISK } from "../../../components/storage/live/disk";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { wake } from "../../../components/storage/live/wake";
-import type { Script } from "../../../provider/kind";
-import { kind as osdKind } from "../../../components/storage/kinds/ceph-osd/kind";
-import { kind as serviceKind } from "../../../components/storage/kinds/ceph-service/kind";
+import type { HostAccess } from "#provider/access";
+import { READ_DISK } from "#components/storage/live/disk";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { wake } from "#components/storage/live/wake";
+import type { Script } from "#provider/kind";
+import { kind as osdKind } from "#components/storage/kinds/ceph-osd/kind";
+import { kind as serviceKind } from "#components/storage/kinds/ceph-service/kind";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { facts, text } from "./golden-cluster";

@@ -1,11 +1,11 @@
 /** Daemons that do not run, and what becomes of them. `systemctl` and `journalctl` are stand-ins. */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { until } from "../../../components/storage/live/commands";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { stoppedDaemons } from "../../../components/storage/live/stopped-daemons";
-import type { Script } from "../../../provider/kind";
-import { kind } from "../../../components/storage/kinds/ceph-service/kind";
+import type { HostAccess } from "#provider/access";
+import { until } from "#components/storage/live/commands";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { stoppedDaemons } from "#components/storage/live/stopped-daemons";
+import type { Script } from "#provider/kind";
+import { kind } from "#components/storage/kinds/ceph-service/kind";
 import { access, begun, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { documents } from "./golden-cluster";

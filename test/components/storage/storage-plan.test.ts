@@ -3,16 +3,16 @@ import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseAllDocuments } from "yaml";
 import { expect, test } from "vitest";
-import { cephKey, clusterId } from "../../../components/storage/keys";
+import { cephKey, clusterId } from "#components/storage/keys";
 import {
   mayEraseCluster,
   mayEraseDisk,
   osdMemoryTargetBytes,
   planStorage,
-} from "../../../components/storage/plan";
-import { renderRegistryMirror, renderSpecification } from "../../../components/storage/render";
-import type { Site } from "../../../inventory/site";
-import { liveSpecification } from "../../../components/storage/kinds/ceph-service/specification";
+} from "#components/storage/plan";
+import { renderRegistryMirror, renderSpecification } from "#components/storage/render";
+import type { Site } from "#inventory/site";
+import { liveSpecification } from "#components/storage/kinds/ceph-service/specification";
 import { host, smallSite } from "../../support/site";
 
 const golden = (name: string) =>

@@ -62,10 +62,10 @@ test("a roaming peer that mounts the filesystem has its own Ceph client", async 
     [],
     {},
   ]);
-  const client = recording.one("croft:storage:CephClient", "storage-home.laptop");
+  const client = recording.lookUp("croft:storage:CephClient", "storage-home.laptop");
   expect(client.secrets).toEqual(["key"]);
   expect(client.inputs["key"]).not.toBe(
-    recording.one("croft:storage:CephClient", "storage-home").inputs["key"],
+    recording.lookUp("croft:storage:CephClient", "storage-home").inputs["key"],
   );
   expect(recording.secretOutputs).toContain("roamingCeph");
   const { laptop } = recording.outputs["roamingCeph"] as Record<string, Record<string, string>>;

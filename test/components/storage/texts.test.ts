@@ -1,20 +1,20 @@
 /** Texts and commands of the storage kinds, all pure. What hosts do with them is tested in the lab. */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { renderSettings } from "../../../components/storage/kinds/ceph-cluster/bootstrap";
+import { renderSettings } from "#components/storage/kinds/ceph-cluster/bootstrap";
 import {
   configCommands,
   managerPoolCommands,
   describeManagerPool,
   effectiveConfig,
   splitOption,
-} from "../../../components/storage/kinds/ceph-cluster/settings";
-import { labelCommands } from "../../../components/storage/kinds/ceph-host/kind";
-import { describeFiles, describePods } from "../../../components/storage/kinds/ceph-mount/kind";
-import { renderFiles, renderUnit } from "../../../components/storage/kinds/ceph-mount/render";
-import { renderGrant } from "../../../components/storage/live/client-files";
-import { setPool } from "../../../components/storage/live/pools";
-import { settled } from "../../../components/storage/live/settled";
+} from "#components/storage/kinds/ceph-cluster/settings";
+import { labelCommands } from "#components/storage/kinds/ceph-host/kind";
+import { describeFiles, describePods } from "#components/storage/kinds/ceph-mount/kind";
+import { renderFiles, renderUnit } from "#components/storage/kinds/ceph-mount/render";
+import { renderGrant } from "#components/storage/live/client-files";
+import { setPool } from "#components/storage/live/pools";
+import { settled } from "#components/storage/live/settled";
 import { facts } from "./golden-cluster";
 
 test.each([

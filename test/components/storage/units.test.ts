@@ -1,16 +1,16 @@
 /** Whether Ceph starts at a host's next boot. `systemctl` is a stand-in. */
 import { expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { kind } from "../../../components/storage/kinds/ceph-host/kind";
-import { settled } from "../../../components/storage/live/settled";
+import type { HostAccess } from "#provider/access";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { kind } from "#components/storage/kinds/ceph-host/kind";
+import { settled } from "#components/storage/live/settled";
 import {
   awaiting,
   enableUnits,
   enabling,
   readUnits,
   describeUnits,
-} from "../../../components/storage/kinds/ceph-host/units";
+} from "#components/storage/kinds/ceph-host/units";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { documents } from "./golden-cluster";

@@ -1,12 +1,12 @@
 /** Upgrades of a cluster, as far as Croft's part goes. That cephadm's own works is shown on machines. */
 import { expect, test } from "vitest";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
-import { kind } from "../../../components/storage/kinds/ceph-cluster/kind";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
+import { kind } from "#components/storage/kinds/ceph-cluster/kind";
 import {
   progressOf,
   upgrade,
   upgradeRefusals,
-} from "../../../components/storage/kinds/ceph-cluster/upgrade";
+} from "#components/storage/kinds/ceph-cluster/upgrade";
 import { access, begun, FakeSession } from "../kubernetes/fake-session";
 import { after, documents, facts } from "./golden-cluster";
 

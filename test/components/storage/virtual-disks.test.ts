@@ -1,10 +1,10 @@
 /** Virtual disks: their resources and refusals. That kernels and Ceph apply them is shown in test/kernel/virtual-disk. */
 import { beforeEach, expect, test } from "vitest";
-import { planOff } from "../../../commands/power/plan";
-import { planBackups } from "../../../components/backups/plan";
-import { cephKey } from "../../../components/storage/keys";
-import { kind as image } from "../../../components/storage/kinds/ceph-disk-image/kind";
-import { clearClusterCache } from "../../../components/storage/live/read-cluster";
+import { planOff } from "#commands/power/plan";
+import { planBackups } from "#components/backups/plan";
+import { cephKey } from "#components/storage/keys";
+import { kind as image } from "#components/storage/kinds/ceph-disk-image/kind";
+import { clearClusterCache } from "#components/storage/live/read-cluster";
 import { ancestors, difference } from "../../support/graph";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { access, FakeSession } from "../kubernetes/fake-session";
@@ -29,9 +29,9 @@ test("a move keeps image and mount, and revokes the former host's key", async ()
     added: [clientOn("node2")],
     removed: [clientOn("gate")],
   });
-  expect(before.one(image.type, own).inputs).toMatchObject({ sizeGiB: 2048, erase: false });
-  expect(after.one(image.type, own).inputs).toMatchObject({ host: "node2", erase: true });
-  expect(before.one(mount, own).secrets).toEqual(["key"]);
+  expect(before.lookUp(image.type, own).inputs).toMatchObject({ sizeGiB: 2048, erase: false });
+  expect(after.lookUp(image.type, own).inputs).toMatchObject({ host: "node2", erase: true });
+  expect(before.lookUp(mount, own).secrets).toEqual(["key"]);
   expect([...ancestors(before.resources).get(`${mount} ${own}`)!]).toEqual(
     expect.arrayContaining([
       clientOn("gate"),

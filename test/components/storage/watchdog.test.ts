@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { renderWatchdog } from "../../../components/storage/live/watchdog";
+import { renderWatchdog } from "#components/storage/live/watchdog";
 
 // Broken by: a `wait` that includes the watcher of the fence.
 test("the watchdog goes on checking after it has restarted containers", () => {

@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
-import { layers } from "../../../components/layers";
-import { readSite } from "../../../inventory/read";
-import type { Role, Site } from "../../../inventory/site";
+import { layers } from "#components/layers";
+import { readSite } from "#inventory/read";
+import type { Role, Site } from "#inventory/site";
 import { hostKey } from "../../support/stacks";
 
 /** A host: its roles, and other fields of its section. */

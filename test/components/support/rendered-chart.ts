@@ -1,8 +1,8 @@
 import { execFileSync } from "node:child_process";
-import { renderContextOf } from "../../../components/releases/artifacts";
-import { releasedObjects } from "../../../components/releases/live/manifest";
-import { renderContainers } from "../../../components/releases/render";
-import type { Site } from "../../../inventory/site";
+import { renderContextOf } from "#components/releases/artifacts";
+import { releasedObjects } from "#components/releases/live/manifest";
+import { renderContainers } from "#components/releases/render";
+import type { Site } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { cachedTool } from "../../support/toolchain";
 
@@ -14,7 +14,10 @@ export function renderedChart(site: Site, secretValues = {}, sources = everyArti
   const helmArgs = ["template", name, "charts/programs", `--namespace=${name}`, "--values=-"];
   const manifest = execFileSync(cachedTool("helm")!, helmArgs, { input, encoding: "utf8" });
   return Object.fromEntries(
-    releasedObjects(manifest, name, name).map((one) => [`${one.kind} ${one.metadata.name}`, one]),
+    releasedObjects(manifest, name, name).map((object) => [
+      `${object.kind} ${object.metadata.name}`,
+      object,
+    ]),
   );
 }
 

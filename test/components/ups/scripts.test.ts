@@ -8,9 +8,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, onTestFinished, test } from "vitest";
-import { planUps } from "../../../components/ups/plan";
-import { renderShutdown } from "../../../components/ups/render-scripts";
-import { shellScripts } from "../../../provider/shell-file";
+import { planUps } from "#components/ups/plan";
+import { renderShutdown } from "#components/ups/render-scripts";
+import { shellScripts } from "#provider/shell-file";
 import { host, smallSite } from "../../support/site";
 
 const hosts = [
@@ -46,12 +46,12 @@ async function shutDown(spare: "works" | "is dead" | "hangs", settleSeconds: num
   for (const { meshAddress } of unless(spare === "is dead"))
     writeFileSync(join(site, meshAddress), "open\n");
   await Promise.all(
-    unless(spare !== "works").map((one) => {
-      const script = renderShutdown({ ...plan, settleSeconds }, one)
-        .replaceAll("/run/croft-", `${site}/${one.name}-`)
+    unless(spare !== "works").map((host) => {
+      const script = renderShutdown({ ...plan, settleSeconds }, host)
+        .replaceAll("/run/croft-", `${site}/${host.name}-`)
         .replaceAll("/usr/local/lib/croft", site);
       const PATH = `${site}/bin:${process.env["PATH"]}`;
-      const env = { PATH, site, name: one.name, address: one.meshAddress };
+      const env = { PATH, site, name: host.name, address: host.meshAddress };
       return promisify(execFile)("sh", ["-c", script], { env });
     }),
   );

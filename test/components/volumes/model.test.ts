@@ -1,7 +1,7 @@
 /** The model of a site's data. */
 import { expect, test } from "vitest";
-import { layerData } from "../../../components/lifecycle/data/layer-data";
-import { siteVolumes, undeclaredClaims, volumeNamed } from "../../../components/volumes/model";
+import { layerData } from "#components/lifecycle/data/layer-data";
+import { siteVolumes, undeclaredClaims, volumeNamed } from "#components/volumes/model";
 import { siteOf } from "../../commands/host/site";
 
 const image = "a:1";

@@ -1,7 +1,7 @@
 /** Which paths are backed up by default, and how. */
 import { expect, test } from "vitest";
-import { planUpgrade } from "../../../components/releases/upgrade/plan";
-import { siteVolumes } from "../../../components/volumes/model";
+import { planUpgrade } from "#components/releases/upgrade/plan";
+import { siteVolumes } from "#components/volumes/model";
 import { siteOf } from "../../commands/host/site";
 import { deployment } from "../../support/charts";
 import { siteWith } from "../releases/charts/rendered-site";

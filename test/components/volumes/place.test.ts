@@ -3,10 +3,10 @@
  * stand-in for kubectl; test/lab/setup/single-node.test.ts has a real cluster.
  */
 import { expect, test } from "vitest";
-import { kind } from "../../../components/volumes/kinds/volumes-place/kind";
-import { planVolumes } from "../../../components/volumes/plan";
-import type { HostAccess } from "../../../provider/access";
-import type { Script } from "../../../provider/kind";
+import { kind } from "#components/volumes/kinds/volumes-place/kind";
+import { planVolumes } from "#components/volumes/plan";
+import type { HostAccess } from "#provider/access";
+import type { Script } from "#provider/kind";
 import { ancestors } from "../../support/graph";
 import { documentOf, recordingOf, siteOf } from "../../support/stacks";
 import { access } from "../kubernetes/fake-session";

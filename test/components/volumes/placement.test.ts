@@ -1,13 +1,13 @@
 /** Where claims and pods go. test/lab/storage/chart-volumes has a cluster bind them. */
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { factsOf } from "../../../components/releases/charts/facts";
-import { postRender } from "../../../components/releases/charts/post-render";
-import { unservedWarnings } from "../../../components/releases/charts/unserved";
-import { isForeign } from "../../../components/releases/kinds/chart-volumes/plan";
-import type { Released } from "../../../components/releases/live/manifest";
-import { chartClaims } from "../../../components/volumes/charts";
-import type { Site } from "../../../inventory/site";
+import { factsOf } from "#components/releases/charts/facts";
+import { postRender } from "#components/releases/charts/post-render";
+import { unservedWarnings } from "#components/releases/charts/unserved";
+import { isForeign } from "#components/releases/kinds/chart-volumes/plan";
+import type { Released } from "#components/releases/live/manifest";
+import { chartClaims } from "#components/volumes/charts";
+import type { Site } from "#inventory/site";
 import { hostKey, siteOf } from "../../support/stacks";
 
 const nuc = {
@@ -48,7 +48,7 @@ function siteWith(sections: object, wiki: object, ...objects: Released[]): Site 
     source: { path: "", kubeVersion: "", apiVersions: [] },
     facts: factsOf(objects, [], []),
   };
-  return { ...site, releases: site.releases.map((one) => ({ ...one, rendering })) };
+  return { ...site, releases: site.releases.map((release) => ({ ...release, rendering })) };
 }
 
 const object = (kind: string, spec: object): Released => ({
@@ -103,8 +103,10 @@ test.each([
   ["add `host: nuc` to the release", {}, claim()],
   ['the StorageClass "attic"; set its class to shared', { volumes }, claim("attic")],
   ['the StorageClass ""; set its class to shared', { volumes: sharedCharts, nfs }, claim("")],
-])("a claim that nothing serves gets a warning: %s", (text, sections, one) =>
-  expect(warningsOf(siteWith(sections, { chart }, one))).toEqual([expect.stringContaining(text)]),
+])("a claim that nothing serves gets a warning: %s", (text, sections, object) =>
+  expect(warningsOf(siteWith(sections, { chart }, object))).toEqual([
+    expect.stringContaining(text),
+  ]),
 );
 
 test("so does a LoadBalancer Service, until the advice is followed", () => {
@@ -151,7 +153,7 @@ test("a container without a host runs beside the release's volume", () => {
     own: { image, host: "nuc" },
   };
   const [release] = siteWith({ volumes }, { programs }).releases;
-  expect(release!.programs!.map((one) => one.host)).toEqual(["nas", "nas", "nuc"]);
+  expect(release!.programs!.map((container) => container.host)).toEqual(["nas", "nas", "nuc"]);
 });
 
 test.each([

@@ -2,12 +2,12 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { statusScript } from "../../../commands/status/script";
-import { parseSizes } from "../../../commands/status/volume-list";
-import { renderAlerts } from "../../../components/monitoring/alerts";
-import { renderSizesScript } from "../../../components/volumes/sizes/render";
-import { accessOf } from "../../../provider/access";
-import { rows } from "../../../provider/text";
+import { statusScript } from "#commands/status/script";
+import { parseSizes } from "#commands/status/volume-list";
+import { renderAlerts } from "#components/monitoring/alerts";
+import { renderSizesScript } from "#components/volumes/sizes/render";
+import { accessOf } from "#provider/access";
+import { rows } from "#provider/text";
 import { promtool } from "../../run/setup";
 import { has } from "../../support/prerequisites";
 import { siteOf, stackDocument } from "../../support/stacks";
@@ -65,9 +65,9 @@ test("the status measures small trees anew, and takes large ones from the record
     await ask("report_claims", { directory: `${host.folder}/volumes` }),
     await ask("report_leftovers", { paths: `${host.folder}/my scans` }),
   ];
-  const paths = folders.map((one) => `${host.folder}/${one}`);
+  const paths = folders.map((folder) => `${host.folder}/${folder}`);
   const sizes = parseSizes(answers.map((facts) => facts["sizes"]).join("\n"));
-  expect(paths.map((one) => Math.floor(sizes.get(one)! / 2 ** 20))).toEqual([30, 10, 10]);
+  expect(paths.map((path) => Math.floor(sizes.get(path)! / 2 ** 20))).toEqual([30, 10, 10]);
   expect(answers.flatMap((facts) => rows(facts["leftovers"]))).toEqual(paths.slice(1));
 }, 60_000);
 
@@ -84,11 +84,11 @@ test("a claim's size is its annotation, or else its request, in any notation", a
   };
   const { ask } = hostWith(
     Object.keys(sizes)
-      .map((one) => `a/b ${one}\n`)
+      .map((text) => `a/b ${text}\n`)
       .join(""),
   );
   expect(rows((await ask("report_claim_sizes"))["declared"])).toEqual(
-    Object.values(sizes).map((one) => `a/b ${one}`),
+    Object.values(sizes).map((bytes) => `a/b ${bytes}`),
   );
 });
 

@@ -15,15 +15,11 @@ import {
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { planHost } from "../../../components/host/plan";
-import { layers } from "../../../components/layers";
-import { GivenUpNode } from "../../../components/volumes/kinds/given-up-node/resource";
-import { planVolumes, volumesArtifactFaults } from "../../../components/volumes/plan";
-import {
-  renderConfiguration,
-  renderErasure,
-  renderProvisioner,
-} from "../../../components/volumes/render";
+import { planHost } from "#components/host/plan";
+import { layers } from "#components/layers";
+import { GivenUpNode } from "#components/volumes/kinds/given-up-node/resource";
+import { planVolumes, volumesArtifactFaults } from "#components/volumes/plan";
+import { renderConfiguration, renderErasure, renderProvisioner } from "#components/volumes/render";
 import { everyArtifact } from "../../support/artifacts";
 import { ancestors } from "../../support/graph";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";

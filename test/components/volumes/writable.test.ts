@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { nestedPathWarnings, writablePathsOn } from "../../../components/volumes/writable";
+import { nestedPathWarnings, writablePathsOn } from "#components/volumes/writable";
 import { siteWith } from "../releases/charts/rendered-site";
 import { smallSite } from "../../inventory/support/small-site";
 

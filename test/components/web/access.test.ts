@@ -1,14 +1,14 @@
 /** Private web apps and logins. test/lab/web/access.test.ts has the real Traefik and HAProxy. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { planListeners } from "../../../components/loadbalancer/plan";
-import { renderBalancer } from "../../../components/loadbalancer/render";
-import { fingerprintOf } from "../../../components/migrations/digests";
-import { userPasswordFaults } from "../../../components/web/login";
-import { planWeb } from "../../../components/web/plan";
-import { renderExemptIngress, renderIngress } from "../../../components/web/render";
-import { exemptPattern, renderLogin } from "../../../components/web/render-access";
-import { renderOutside } from "../../../components/web/render-outside";
+import { planListeners } from "#components/loadbalancer/plan";
+import { renderBalancer } from "#components/loadbalancer/render";
+import { fingerprintOf } from "#components/migrations/digests";
+import { userPasswordFaults } from "#components/web/login";
+import { planWeb } from "#components/web/plan";
+import { renderExemptIngress, renderIngress } from "#components/web/render";
+import { exemptPattern, renderLogin } from "#components/web/render-access";
+import { renderOutside } from "#components/web/render-outside";
 import { secretsOf } from "../../support/datacentre";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 
@@ -73,7 +73,7 @@ test("restricted routes and those below them outrank foreign Ingresses, and no o
 test("a chart's restricted route has a fallback that does not wait for the release", async () => {
   const visits = { chart: "charts/visits", page: { name: "visits", service: "visits", port: 80 } };
   const recording = await recordingOf({ ...documentWith({ from: "home" }), releases: { visits } });
-  const { inputs, dependsOn } = recording.one(
+  const { inputs, dependsOn } = recording.lookUp(
     "kubernetes:networking.k8s.io/v1:Ingress",
     "web.fallback",
   );
@@ -144,7 +144,8 @@ test("all web apps share one ConfigMap and one Secret, and only exempt paths nee
   const after = await recordingOf(
     documentWith({ from: "home", users: ["me"] }, { login: { except: ["/a", "/b"] } }),
   );
-  const names = ({ resources }: typeof before) => resources.map((it) => `${it.type} ${it.name}`);
+  const names = ({ resources }: typeof before) =>
+    resources.map((resource) => `${resource.type} ${resource.name}`);
   expect(
     names(after)
       .filter((name) => !names(before).includes(name))
@@ -153,5 +154,5 @@ test("all web apps share one ConfigMap and one Secret, and only exempt paths nee
     "kubernetes:core/v1:Secret web.login",
     "kubernetes:networking.k8s.io/v1:Ingress web-notes exempt",
   ]);
-  expect(after.one("kubernetes:core/v1:Secret", "web.login").secrets).toContain("stringData");
+  expect(after.lookUp("kubernetes:core/v1:Secret", "web.login").secrets).toContain("stringData");
 });

@@ -4,12 +4,12 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { planHost } from "../../../components/host/plan";
-import { layers } from "../../../components/layers";
-import { observeCertificate } from "../../../components/web/live/acme/observe";
-import { planWeb } from "../../../components/web/plan";
-import { renderRenewalFiles, renderChallengeRoute } from "../../../components/web/render-acme";
-import { webSection } from "../../../components/web/schema";
+import { planHost } from "#components/host/plan";
+import { layers } from "#components/layers";
+import { observeCertificate } from "#components/web/live/acme/observe";
+import { planWeb } from "#components/web/plan";
+import { renderRenewalFiles, renderChallengeRoute } from "#components/web/render-acme";
+import { webSection } from "#components/web/schema";
 import { everyArtifact } from "../../support/artifacts";
 import { certifiedFor } from "../../support/certificate";
 import { datacentreOf } from "../../support/datacentre";
@@ -157,7 +157,7 @@ test.each([
 test("children, and no root certificate", async () => {
   const release = { ...wiki, pages: [{ ...wiki.pages[0]!, service: "wiki" }] };
   const small = { ...certified, releases: [release] };
-  const { resources, outputs, one } = await record(
+  const { resources, outputs, lookUp } = await record(
     () => datacentreOf("small", { site: small, artifacts: everyArtifact() }).outputs,
   );
   const within = resources
@@ -172,7 +172,7 @@ test("children, and no root certificate", async () => {
     "kubernetes:networking.k8s.io/v1:Ingress web",
   ]);
   expect(outputs["webAuthority"]).toBe(undefined);
-  const ingress = one("kubernetes:networking.k8s.io/v1:Ingress", "web-wiki");
+  const ingress = lookUp("kubernetes:networking.k8s.io/v1:Ingress", "web-wiki");
   expect(JSON.stringify(ingress.inputs)).toContain('"secretName":"wiki-certificate"');
   // Broken by: a certificate before the Ingress that routes its CA's challenges.
   const before = ancestors(resources).get("croft:web:Certificate web-wiki");

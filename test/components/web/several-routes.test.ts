@@ -1,9 +1,9 @@
 /** Releases with a list as their `page`, and routes with a path. That Traefik routes them so is shown in test/lab/web/web.test.ts. */
 import { expect, test } from "vitest";
-import { planDns } from "../../../components/dns/plan";
-import { planProbes } from "../../../components/monitoring/plan";
-import { planWeb, serviceFaults } from "../../../components/web/plan";
-import { renderIngress } from "../../../components/web/render";
+import { planDns } from "#components/dns/plan";
+import { planProbes } from "#components/monitoring/plan";
+import { planWeb, serviceFaults } from "#components/web/plan";
+import { renderIngress } from "#components/web/render";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
@@ -76,8 +76,8 @@ test("a name that has only paths has one certificate too, in any order", () => {
 });
 
 test("a route names the certificate only in its own release, and waits for it in another", async () => {
-  const { one, resources, outputs } = await recorded(all);
-  const tlsOf = (name: string) => (one(INGRESS, name).inputs["spec"] as { tls: unknown }).tls;
+  const { lookUp, resources, outputs } = await recorded(all);
+  const tlsOf = (name: string) => (lookUp(INGRESS, name).inputs["spec"] as { tls: unknown }).tls;
   expect(["web-wiki.edit", "web-wiki.read/files", "web-shop.read/api/v1"].map(tlsOf)).toEqual([
     [{ hosts: ["edit.example.org"], secretName: "wiki.edit-page" }],
     [{ hosts: ["read.example.org"], secretName: "wiki-page" }],
@@ -123,7 +123,11 @@ test("each name has one DNS record, and each route a probe", () => {
   ]);
   const probes = planProbes(site).filter(({ through }) => through);
   expect(
-    probes.map(({ instance, parameters: it }) => [instance, it["hostname"], it["target"]]),
+    probes.map(({ instance, parameters: parameters }) => [
+      instance,
+      parameters["hostname"],
+      parameters["target"],
+    ]),
   ).toEqual([
     ["read.example.org/api/v1", "read.example.org", "https://10.66.0.10:443/api/v1"],
     ["read.example.org", "read.example.org", "https://10.66.0.10:443/"],

@@ -1,16 +1,16 @@
 /** The owner's domain, a tunnel and further home networks. test/lab/web/ways-in.test.ts has the real Traefik, lego and Tailscale. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
-import { forwardingAdvice, planExposure } from "../../../components/exposure";
-import { connectorFaults } from "../../../components/network-policies";
-import { planPolicies } from "../../../components/network-policies/plan";
-import { factsOf } from "../../../components/releases/charts/facts";
-import { ingressEdits } from "../../../components/releases/charts/ingress";
-import { postRender } from "../../../components/releases/charts/post-render";
-import { planWeb, webAppUrls, wildcardNames } from "../../../components/web/plan";
-import { ingressName } from "../../../components/web/render";
-import { renderOutside } from "../../../components/web/render-outside";
-import type { Site } from "../../../inventory/site";
+import { forwardingAdvice, planExposure } from "#components/exposure";
+import { connectorFaults } from "#components/network-policies/index";
+import { planPolicies } from "#components/network-policies/plan";
+import { factsOf } from "#components/releases/charts/facts";
+import { ingressEdits } from "#components/releases/charts/ingress";
+import { postRender } from "#components/releases/charts/post-render";
+import { planWeb, webAppUrls, wildcardNames } from "#components/web/plan";
+import { ingressName } from "#components/web/render";
+import { renderOutside } from "#components/web/render-outside";
+import type { Site } from "#inventory/site";
 import { remarksOn, smallSite } from "../../inventory/support/small-site";
 
 const owned = "domain: example.org, certificates: letsencrypt, dnsProvider: cloudflare";
@@ -76,7 +76,7 @@ releases:
   blog: ${app("name: blog, from: internet")}
   shop: { chart: charts/visits, namespace: shop, ingressFrom: internet }
   books: { chart: charts/visits }`);
-  const releaseOf = (name: string) => site.releases.find((one) => one.name === name)!;
+  const releaseOf = (name: string) => site.releases.find((release) => release.name === name)!;
 
   test.each([
     [{}, undefined],

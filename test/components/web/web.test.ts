@@ -3,13 +3,13 @@
  * options and serves them is shown in test/lab/web/web.test.ts.
  */
 import { expect, test } from "vitest";
-import { webApps } from "../../../components/health/topics/web-apps";
-import { planListeners } from "../../../components/loadbalancer/plan";
-import { renderBalancer } from "../../../components/loadbalancer/render";
-import { planProbes } from "../../../components/monitoring/plan";
-import { planWeb, serviceFaults, webArtifactFaults } from "../../../components/web/plan";
-import { renderIngress, renderTraefik } from "../../../components/web/render";
-import { type Site, withRole } from "../../../inventory/site";
+import { webApps } from "#components/health/topics/web-apps";
+import { planListeners } from "#components/loadbalancer/plan";
+import { renderBalancer } from "#components/loadbalancer/render";
+import { planProbes } from "#components/monitoring/plan";
+import { planWeb, serviceFaults, webArtifactFaults } from "#components/web/plan";
+import { renderIngress, renderTraefik } from "#components/web/render";
+import { type Site, withRole } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
@@ -179,7 +179,7 @@ test("Traefik's image must be locked on a site with web apps", () => {
 test("children, outputs, and secrets", async () => {
   const of = (release: typeof wiki, service: string) => ({
     ...release,
-    pages: release.pages.map((one) => ({ ...one, service })),
+    pages: release.pages.map((page) => ({ ...page, service })),
   });
   const program = () =>
     datacentreOf("small", {
@@ -215,7 +215,7 @@ test("children, outputs, and secrets", async () => {
   ]);
   expect(recording.outputs["pages"]).toEqual({ wiki: "https://read.home.internal/" });
   expect(recording.outputs["webAuthority"]).toContain("BEGIN CERTIFICATE");
-  expect(recording.one("kubernetes:core/v1:Secret", "web-wiki").secrets).toContain("stringData");
+  expect(recording.lookUp("kubernetes:core/v1:Secret", "web-wiki").secrets).toContain("stringData");
   // Broken by: an Ingress that does not wait for its release. It would never become ready without the Service.
   const before = ancestors(resources).get("kubernetes:networking.k8s.io/v1:Ingress web-wiki");
   expect([...before!]).toEqual(

@@ -9,17 +9,12 @@ import { basename, join } from "node:path";
 import * as pulumi from "@pulumi/pulumi";
 import { expect, onTestFinished, test } from "vitest";
 import { parse } from "yaml";
-import {
-  dnsVariableFaults,
-  webAppHosts,
-  planWeb,
-  webArtifactFaults,
-} from "../../../components/web/plan";
-import { renderTraefik } from "../../../components/web/render";
-import { renderRenewalFiles, renderVariables } from "../../../components/web/render-acme";
-import { renderOutside } from "../../../components/web/render-outside";
-import { webSection } from "../../../components/web/schema";
-import type { Site } from "../../../inventory/site";
+import { dnsVariableFaults, webAppHosts, planWeb, webArtifactFaults } from "#components/web/plan";
+import { renderTraefik } from "#components/web/render";
+import { renderRenewalFiles, renderVariables } from "#components/web/render-acme";
+import { renderOutside } from "#components/web/render-outside";
+import { webSection } from "#components/web/schema";
+import type { Site } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";
 import { ancestors } from "../../support/graph";
@@ -54,9 +49,9 @@ test("the hostnames of all web apps", () => {
 });
 
 test("an app outside the cluster is reachable only from home, unless it is opened to the internet", () => {
-  const [one, other, ...rest] = site.hosts;
+  const [host, other, ...rest] = site.hosts;
   const hosts = [
-    { ...one!, address: "2001:db8:1::5" },
+    { ...host!, address: "2001:db8:1::5" },
     { ...other!, address: "2001:db8:2::5", facing: "internet" as const },
     ...rest,
   ];
@@ -135,7 +130,7 @@ const built = (of: Site) =>
   });
 
 test("one certificate covers all web apps, and the token is secret", async () => {
-  const { resources, outputs, one } = await built(site);
+  const { resources, outputs, lookUp } = await built(site);
   const children = resources
     .filter((r) => /^croft:web:(AcmeCertificates|DnsChallenge) web$/.test(r.parent ?? ""))
     .map((r) => `${r.type} ${r.name}`)
@@ -156,8 +151,8 @@ test("one certificate covers all web apps, and the token is secret", async () =>
   );
   // Broken by: a web app that drops its former certificate before Traefik has the wildcard.
   expect([...before.get(`${ingress} web-wiki`)!]).toContain(`${ingress} web.keyring`);
-  expect(JSON.stringify(one(ingress, "web-wiki").inputs)).not.toContain("secretName");
-  const file = one("croft:host:File", "web-node1");
+  expect(JSON.stringify(lookUp(ingress, "web-wiki").inputs)).not.toContain("secretName");
+  const file = lookUp("croft:host:File", "web-node1");
   expect(file.secrets).toContain("content");
   expect(file.inputs).toMatchObject({ mode: "0600", sensitive: true });
   expect(outputs["pages"]).toEqual({
@@ -173,13 +168,13 @@ test.each([
 ] as const)(
   "without a provider, each outside app has a certificate: %s",
   async (by, type, suffix) => {
-    const { resources, one } = await built(siteWith(by));
+    const { resources, lookUp } = await built(siteWith(by));
     const tls = ["files", "router"].map((name) => ({
       hosts: [`${name}.example.org`],
       secretName: `${name}-${suffix}`,
     }));
-    expect(one(ingress, "web.keyring").inputs).toMatchObject({ spec: { tls } });
-    expect(JSON.stringify(one(type, "web-files").inputs)).toContain(`files-${suffix}`);
+    expect(lookUp(ingress, "web.keyring").inputs).toMatchObject({ spec: { tls } });
+    expect(JSON.stringify(lookUp(type, "web-files").inputs)).toContain(`files-${suffix}`);
     expect([...ancestors(resources).get(`${ingress} web.keyring`)!]).toContain(`${type} web-files`);
   },
 );

@@ -5,7 +5,7 @@
 import type { IncomingMessage } from "node:http";
 import { buffer } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { MaasMachine } from "../../../devices/maas/client";
+import type { MaasMachine } from "#devices/maas/client";
 import { serve } from "../simulators";
 
 /** What happens to the machines themselves. */

@@ -1,6 +1,6 @@
 /** Does what a message says. It uses only the message's text, so that a changed example is a changed edit. */
 import { parse } from "yaml";
-import type { Fault } from "../../../inventory/fault";
+import type { Fault } from "#inventory/fault";
 import { Owner } from "./owner";
 
 type Step = readonly [pattern: RegExp, act: (owner: Owner, ...found: string[]) => unknown];
@@ -54,7 +54,7 @@ const elsewhere: readonly Step[] = [
   [/^add (`(?:network|chart)Policies: true`) to/, (o, line) => o.copyLines(line, ["kubernetes"])],
   [
     /^write `networkPolicy: (.*?)` in (\S+)/,
-    (o, it, at) => o.type(it, [...at.split("."), "networkPolicy"]),
+    (o, text, at) => o.type(text, [...at.split("."), "networkPolicy"]),
   ],
   [/^leave one node without/, (o) => o.remove([...o.ownClass("nas"), "taints"])],
   [
@@ -243,15 +243,15 @@ export function waysOf(text: string, fault: Fault): Way[] {
   if (from)
     return [{ advice, texts: [lines.with(fault.line - 1, line.replace(from, to!)).join("\n")] }];
   if (fault.path === "" || advice.includes("hostKey: ...")) return [{ advice, texts: [] }];
-  const after = (one: string): string[] => {
+  const after = (alternative: string): string[] => {
     const owner = new Owner(text, fault);
-    const far = elsewhere.filter(([pattern]) => pattern.test(one));
-    const message = `${what}; ${one}`;
+    const far = elsewhere.filter(([pattern]) => pattern.test(alternative));
+    const message = `${what}; ${alternative}`;
     const near = far.length > 0 ? undefined : here.find(([pattern]) => pattern.test(message));
     if (far.length === 0 && near === undefined) return [];
     near?.[1](owner, ...near[0].exec(message)!.slice(1));
     for (const [pattern, act] of [...far, ...besides]) {
-      const found = pattern.exec(one);
+      const found = pattern.exec(alternative);
       if (found) act(owner, ...found.slice(1));
     }
     return [owner.document.toString({ lineWidth: 0 })];
@@ -259,5 +259,7 @@ export function waysOf(text: string, fault: Fault): Way[] {
   const [, choices] = /(?:write|must be) one of (?!these)(.*)/.exec(fault.reason) ?? [];
   if (choices)
     return [{ advice, texts: choices.split(", ").flatMap((value) => after(`write ${value}`)) }];
-  return advice.split(", or ").map((one) => ({ advice: one, texts: after(one) }));
+  return advice
+    .split(", or ")
+    .map((alternative) => ({ advice: alternative, texts: after(alternative) }));
 }

@@ -1,7 +1,7 @@
-import { layers } from "../../../components/layers";
-import { renderFault } from "../../../inventory/fault";
-import { InventoryError } from "../../../inventory/inventory-error";
-import { readSite, type Texts } from "../../../inventory/read";
+import { layers } from "#components/layers";
+import { renderFault } from "#inventory/fault";
+import { InventoryError } from "#inventory/inventory-error";
+import { readSite, type Texts } from "#inventory/read";
 
 /** A public host key as in RFC 8709, whose 32 key bytes are all `letter`. */
 export function hostKey(letter: string): string {

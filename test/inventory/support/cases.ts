@@ -1,8 +1,8 @@
-import { layers } from "../../../components/layers";
-import type { ChartPlace } from "../../../inventory/validate/contract";
-import type { Fault } from "../../../inventory/fault";
-import { InventoryError } from "../../../inventory/inventory-error";
-import { examine, readSite } from "../../../inventory/read";
+import { layers } from "#components/layers";
+import type { ChartPlace } from "#inventory/validate/contract";
+import type { Fault } from "#inventory/fault";
+import { InventoryError } from "#inventory/inventory-error";
+import { examine, readSite } from "#inventory/read";
 import { type Edit, edited, faultsOf } from "./base";
 
 /** One mistake, as an edit of the base inventory or as a text of its own, and all faults reported for it. */
@@ -33,12 +33,12 @@ export function chartAt(path: string): ChartPlace {
 }
 
 /** All faults reported for a case. */
-export function reportedFor(it: FaultCase): string[] {
-  return faultsOf(textOf(it), { chartAt });
+export function reportedFor(faultCase: FaultCase): string[] {
+  return faultsOf(textOf(faultCase), { chartAt });
 }
 
-export function textOf(it: FaultCase): string {
-  return "text" in it ? it.text : edited(it.edits);
+export function textOf(faultCase: FaultCase): string {
+  return "text" in faultCase ? faultCase.text : edited(faultCase.edits);
 }
 
 /** The warnings that the reader gives, whether or not it accepts the text. */

@@ -1,7 +1,7 @@
 import type { Document } from "yaml";
 import { isMap, isSeq, parseDocument, stringify, type YAMLMap } from "yaml";
-import type { Path } from "../../../inventory/fault";
-import { inventoryJsonSchema, type JsonSchema } from "../../../inventory/json-schema";
+import type { Path } from "#inventory/fault";
+import { inventoryJsonSchema, type JsonSchema } from "#inventory/json-schema";
 import { stackDocument } from "../../support/stacks";
 
 /** One mistake in one of the project's inventories. */

@@ -1,5 +1,5 @@
 import { type Document, isMap, isSeq, parseDocument, type YAMLMap } from "yaml";
-import { type Fault, type Path, pathText } from "../../../inventory/fault";
+import { type Fault, type Path, pathText } from "#inventory/fault";
 import { hostKey } from "./base";
 
 /** What the owner knows or chooses where a message cannot, by the end of the path. */

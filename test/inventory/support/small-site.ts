@@ -1,5 +1,5 @@
-import { layers } from "../../../components/layers";
-import { examine, readSite } from "../../../inventory/read";
+import { layers } from "#components/layers";
+import { examine, readSite } from "#inventory/read";
 import { hostKey } from "./base";
 
 const textsWith = (more: string) => ({

@@ -3,12 +3,12 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { layers } from "../../../components/layers";
-import { inventoryJsonSchema, type JsonSchema } from "../../../inventory/json-schema";
-import { examine, readSite } from "../../../inventory/read";
-import { TwinEditor } from "../../../inventory/twin/editor";
-import { planFirewall, renderFirewall } from "../../../lab/twin/firewall-plan";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { layers } from "#components/layers";
+import { inventoryJsonSchema, type JsonSchema } from "#inventory/json-schema";
+import { examine, readSite } from "#inventory/read";
+import { TwinEditor } from "#inventory/twin/editor";
+import { planFirewall, renderFirewall } from "#lab/twin/firewall-plan";
+import { twinNetwork } from "#lab/twin/plan";
 import {
   type Document,
   documentOf,
@@ -37,7 +37,9 @@ const variants: Document[] = [
   {
     ...real,
     backups: {
-      repositories: Object.fromEntries(Object.keys(real.hosts).map((it) => [it, repository(it)])),
+      repositories: Object.fromEntries(
+        Object.keys(real.hosts).map((host) => [host, repository(host)]),
+      ),
     },
     // Only its challenges show that the internet has a way in.
     web: { domain: "example.org", certificates: "letsencrypt" },
@@ -55,8 +57,8 @@ const textsOf = (document: Document, known = document) => ({
 function fieldsOf(schema: JsonSchema, path: readonly string[] = []): string[] {
   const { properties = {}, additionalProperties, items, anyOf = [] } = schema;
   const inner = [
-    ...[...anyOf, ...(items ? [items] : [])].map((one) => fieldsOf(one, path)),
-    ...Object.entries(properties).map(([key, one]) => fieldsOf(one, [...path, key])),
+    ...[...anyOf, ...(items ? [items] : [])].map((schema) => fieldsOf(schema, path)),
+    ...Object.entries(properties).map(([key, schema]) => fieldsOf(schema, [...path, key])),
     ...(additionalProperties ? [fieldsOf(additionalProperties, [...path, "*"])] : []),
   ];
   if (inner.length > 0) return inner.flat();
@@ -70,13 +72,15 @@ test("every field of the inventory has a decision in fields.yaml", () =>
 
 test("every field that is listed as replaced or dropped is so in a twin", () => {
   const pairs = variants.map((document) =>
-    [document, examine(layers, textsOf(document)).source.value].map((it) => new TwinEditor(it, "")),
+    [document, examine(layers, textsOf(document)).source.value].map(
+      (value) => new TwinEditor(value, ""),
+    ),
   );
   const differs = (field: string) =>
     pairs.some(([before, after]) =>
       before!
         .find(field)
-        .some((it) => stringify(before!.get(...it)) !== stringify(after!.get(...it))),
+        .some((path) => stringify(before!.get(...path)) !== stringify(after!.get(...path))),
     );
   expect(decided["replacedOrDropped"]!.filter((field) => !differs(field))).toEqual([]);
 });

@@ -1,12 +1,12 @@
 /** A twin on a workstation without the internet. test/lab/setup/pi.test.ts runs one. */
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { layers } from "../../../components/layers";
-import { examine } from "../../../inventory/read";
-import { valueAt } from "../../../inventory/source";
-import type { Unavailable } from "../../../inventory/twin/substitutes";
-import { findUnavailable } from "../../../lab/mirror/unavailable";
-import { sizeWarning } from "../../../lab/twin/requirements";
+import { layers } from "#components/layers";
+import { examine } from "#inventory/read";
+import { valueAt } from "#inventory/source";
+import type { Unavailable } from "#inventory/twin/substitutes";
+import { findUnavailable } from "#lab/mirror/unavailable";
+import { sizeWarning } from "#lab/twin/requirements";
 import { type Document, stackDocument } from "../../support/stacks";
 import { twinOverlay } from "../../support/twin-overlay";
 

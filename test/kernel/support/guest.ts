@@ -1,10 +1,10 @@
 import { expect } from "vitest";
 import { parse, parseDocument } from "yaml";
-import { statedIn, versionsOf } from "../../../artifacts/stated";
-import type { Architecture } from "../../../inventory/site";
-import type { VirtualMachine } from "../../../lab/machine/machine";
-import { ensureNodeArtifacts } from "../../../lab/mirror/fill";
-import { stderrProgress } from "../../../lab/progress";
+import { statedIn, versionsOf } from "#artifacts/stated";
+import type { Architecture } from "#inventory/site";
+import type { VirtualMachine } from "#lab/machine/machine";
+import { ensureNodeArtifacts } from "#lab/mirror/fill";
+import { stderrProgress } from "#lab/progress";
 import { addressIn, inventoryOf, kubernetes } from "../../lab/support/own-site";
 import { eventually, LabSite } from "../../lab/support/site";
 import { startMachine, storageHosts, storageOf } from "./site";

@@ -1,9 +1,9 @@
 /** The sites that virtual machines join. They are smaller than the lab, since an emulated processor needs the rest of the machine. */
-import type { Architecture } from "../../../inventory/site";
-import { type MachineFacts, VirtualMachine } from "../../../lab/machine/machine";
-import { projectRoot, stackPaths } from "../../../lab/paths";
-import { stderrProgress } from "../../../lab/progress";
-import { twinNetwork } from "../../../lab/twin/plan";
+import type { Architecture } from "#inventory/site";
+import { type MachineFacts, VirtualMachine } from "#lab/machine/machine";
+import { projectRoot, stackPaths } from "#lab/paths";
+import { stderrProgress } from "#lab/progress";
+import { twinNetwork } from "#lab/twin/plan";
 import { addressIn } from "../../lab/support/own-site";
 
 /** Three storage hosts, so that a kernel is given several monitors. */

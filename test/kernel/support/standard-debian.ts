@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
-import type { VirtualMachine } from "../../../lab/machine/machine";
+import type { VirtualMachine } from "#lab/machine/machine";
 import { type MachineArgs, startMachine } from "./site";
 
 /** An emulated processor is many times slower than a real one, and the timeouts of Kubernetes are not made for that. */

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type { Architecture } from "../../../inventory/site";
-import { taggedFor } from "../../../lab/mirror/image-fill";
+import type { Architecture } from "#inventory/site";
+import { taggedFor } from "#lab/mirror/image-fill";
 import { labImage } from "../../lab/support/images";
 import { eventually } from "../../lab/support/site";
 import { Guest } from "./guest";

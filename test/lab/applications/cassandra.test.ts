@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { quote } from "../../../provider/shell-file";
+import { quote } from "#provider/shell-file";
 import { cassandra, cassandraClients } from "../support/applications";
 import { nodes } from "../support/served";
 import { LabSite } from "../support/site";

@@ -10,7 +10,7 @@ import { addressIn, inventoryOf, kubernetes } from "../support/own-site";
 import { LabSite } from "../support/site";
 
 const stack = "chart";
-const [edge, one] = [addressIn(stack, 11), addressIn(stack, 12)];
+const [edge, node] = [addressIn(stack, 11), addressIn(stack, 12)];
 const fixture = "test/lab/support/ledger";
 const chart = ".croft/ledger";
 const volumes = "/srv/croft/volumes/ledger";
@@ -91,11 +91,11 @@ test("it is installed with pinned images, and its Ingress is private, with a DNS
   expect(await kubectl("get pod db-0 -o jsonpath={.spec.containers[0].image}")).toMatch(
     /postgres:17@sha256:/,
   );
-  await expect.poll(() => visit(one), patiently).toBe("ledger 1.0.0\n");
+  await expect.poll(() => visit(node), patiently).toBe("ledger 1.0.0\n");
   await expect.poll(() => visit(edge), patiently).toBe("Forbidden");
   expect(
     await kubectl(`exec deployment/worker -- nslookup -type=a ledger.apps.test 10.66.0.12`),
-  ).toContain(one);
+  ).toContain(node);
   expect(await site.output("exposure")).not.toContain("ledger");
   expect((await croft("status")).said).toMatch(/2 of 2 web apps answering/);
   expect(await site.preview()).toEqual([]);

@@ -8,9 +8,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
 import { parseDocument, stringify } from "yaml";
-import { printFigures } from "../../../bench/figures";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { projectRoot, stackPaths } from "../../../lab/paths";
+import { printFigures } from "#bench/figures";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { projectRoot, stackPaths } from "#lab/paths";
 import { declareInitSite } from "../support/init-site";
 import { mirrorRegistry, nameOldMachine } from "../support/old-machine";
 import { addressIn } from "../support/own-site";
@@ -67,7 +67,9 @@ const backups = {
 
 /** @see github.com/docker/containerd-packaging, debian/control */
 const dockerPackages = {
-  "containerd.io": ["Provides", "Conflicts", "Replaces"].map((one) => `${one}: containerd, runc`),
+  "containerd.io": ["Provides", "Conflicts", "Replaces"].map(
+    (field) => `${field}: containerd, runc`,
+  ),
   "docker-ce": ["Depends: containerd.io"],
 };
 const APT = "DEBIAN_FRONTEND=noninteractive apt-get -qy --no-install-recommends";

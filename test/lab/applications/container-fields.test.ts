@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { twinNetwork } from "#lab/twin/plan";
 import { login, PrivateRegistry } from "../../support/private-registry";
 import { labImage } from "../support/images";
 import { addressIn } from "../support/own-site";

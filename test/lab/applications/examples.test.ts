@@ -52,7 +52,7 @@ test.each(examples)(
         JSON.stringify(values),
       );
       const objects = parseAllDocuments(manifest).flatMap(
-        (one) => (one.toJS() as Rendered | null) ?? [],
+        (document) => (document.toJS() as Rendered | null) ?? [],
       );
       const accepted = await feed(
         "kubectl create -n default --dry-run=server --validate=strict -o name",

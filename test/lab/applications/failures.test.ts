@@ -78,7 +78,7 @@ const answers = (name: string, seconds = 30) =>
 
 const attentionAbout = (subject: string) =>
   eventually(`a problem of ${subject}`, 120, async () =>
-    (await statusOf(site)).attention.find((one) => one.subject.includes(subject)),
+    (await statusOf(site)).attention.find((problem) => problem.subject.includes(subject)),
   );
 
 async function restore(): Promise<void> {

@@ -4,7 +4,7 @@
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { leaseLabel } from "../../../components/lifecycle/lease";
+import { leaseLabel } from "#components/lifecycle/lease";
 import { chartYaml, deployment, writeFolder } from "../../support/charts";
 import { labImage } from "../support/images";
 import { kubernetes, raiseOwnSite } from "../support/own-site";
@@ -62,7 +62,7 @@ afterAll(async () => {
 const kubectl = (args: string) => site.on("workstation", `kubectl ${args}`);
 const ofPod = (name: string, ...fields: string[]) =>
   kubectl(
-    `get pods -A -l app.kubernetes.io/name=${name} -o jsonpath='${fields.map((one) => `{.items[*].${one}}`).join(" ")}'`,
+    `get pods -A -l app.kubernetes.io/name=${name} -o jsonpath='${fields.map((field) => `{.items[*].${field}}`).join(" ")}'`,
   );
 const container = "status.containerStatuses[0]";
 
@@ -158,7 +158,7 @@ test("`status` names a container without a pod, and `up` reverts an added comman
     async () => (await ofPod("plain", "metadata.name")) === "" || undefined,
   );
   const { problems } = await statusOf(site);
-  expect(problems.filter((one) => /has no pod/.test(one))).toEqual([
+  expect(problems.filter((problem) => /has no pod/.test(problem))).toEqual([
     expect.stringContaining("plain"),
   ]);
 

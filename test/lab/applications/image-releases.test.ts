@@ -1,7 +1,7 @@
 /** Releases from images, with an ingress route, volumes and secrets. Not proved here: devices, a host's network, and NFS. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { generatedSecret } from "../../../components/releases/secrets/secrets";
+import { generatedSecret } from "#components/releases/secrets/secrets";
 import { counter, labImage, pageOf, withReleases } from "../support/images";
 import { found } from "../support/secrets";
 import { eventually, LabSite } from "../support/site";

@@ -9,7 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { twinNetwork } from "#lab/twin/plan";
 import { exampleOf } from "../../support/library-examples";
 import { guestbook, mosquitto } from "../support/applications";
 import { addressIn } from "../support/own-site";

@@ -136,7 +136,7 @@ test("a release that crashes shows its log, and holds back only what needs it", 
   expect.soft(upTo("+late")).toContain("-one");
   // The crashing one counts only until its first crash is seen.
   let [running, most] = [0, 0];
-  for (const entry of history.filter((one) => !one.includes("broken")))
+  for (const entry of history.filter((revision) => !revision.includes("broken")))
     most = Math.max(most, (running += entry.startsWith("+") ? 1 : -1));
   expect.soft(most, history.join()).toBe(2);
 

@@ -2,8 +2,8 @@
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { versions } from "../../../artifacts/versions";
-import { helmSecondsOf } from "../../../components/releases/install/slow-images";
+import { versions } from "#artifacts/versions";
+import { helmSecondsOf } from "#components/releases/install/slow-images";
 import { addressIn, inventoryOf, kubernetes, raiseOwnSite } from "../support/own-site";
 import { eventually, LabSite } from "../support/site";
 

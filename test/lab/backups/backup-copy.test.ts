@@ -6,8 +6,8 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { stackPaths } from "../../../lab/paths";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { stackPaths } from "#lab/paths";
+import { twinNetwork } from "#lab/twin/plan";
 import { ensureS3Server, S3Server } from "../../support/s3-server";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";

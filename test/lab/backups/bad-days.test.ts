@@ -6,14 +6,14 @@ import { cpSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type * as initFiles from "../../../commands/init/files";
-import type { Report } from "../../../commands/status/report";
+import type * as initFiles from "#commands/init/files";
+import type { Report } from "#commands/status/report";
 import {
   backupConstants,
   checkScriptPath,
   configuration,
   home,
-} from "../../../components/backups/live/places";
+} from "#components/backups/live/places";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { declareInitSite } from "../support/init-site";

@@ -6,7 +6,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { home, releaseSettingsPath } from "../../../components/backups/live/places";
+import { home, releaseSettingsPath } from "#components/backups/live/places";
 import { bookOn } from "../support/book";
 import { shellRelease } from "../support/data-site";
 import { libraryBook, ownBorg, sumBytes, writeFiles } from "../support/library";
@@ -74,7 +74,7 @@ const stored = async (host: string, filter = "") =>
 test("a node copies its library into its own repository, and then only what is new", async () => {
   await rows("first");
   await onTwo(writeFiles(`${library}/old`, 320, MiB / 8));
-  const [one, two] = [await stored("one"), await stored("two")];
+  const [first, two] = [await stored("one"), await stored("two")];
   const output = await backUp();
   expect(output).toMatch(progressOf("library"));
   expect(output).toMatch(/book is backed up, without a stop; it was paused for [\d.]+ s\./);
@@ -85,7 +85,7 @@ test("a node copies its library into its own repository, and then only what is n
   await onTwo(writeFiles(`${library}/new`, 1, MiB));
   await backUp();
   expect((await stored("two")) - full).toBeCloseTo(1, 0);
-  expect((await stored("one")) - one).toBeLessThan(20);
+  expect((await stored("one")) - first).toBeLessThan(20);
   expect(await onOne("ls -A /srv/croft-local/book")).toBe("rows\n");
 });
 

@@ -5,7 +5,7 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { releaseSettingsPath, releasesScriptPath } from "../../../components/backups/live/places";
+import { releaseSettingsPath, releasesScriptPath } from "#components/backups/live/places";
 import { bookOn } from "../support/book";
 import { inGate, suiteTest } from "../support/gate";
 import { declareInitSite } from "../support/init-site";

@@ -16,17 +16,13 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { kind as image } from "../../../components/builds/kinds/built-images/kind";
-import type { BuiltImagesInputs } from "../../../components/builds/kinds/built-images/resource";
-import { kind as kept } from "../../../components/builds/kinds/kept-images/kind";
-import { readContext } from "../../../components/builds/live/context";
-import {
-  buildConstants,
-  buildsFolder,
-  registryFolder,
-} from "../../../components/builds/live/places";
-import { buildOf } from "../../../components/releases/schema/build";
-import { shellScripts } from "../../../provider/shell-file";
+import { kind as image } from "#components/builds/kinds/built-images/kind";
+import type { BuiltImagesInputs } from "#components/builds/kinds/built-images/resource";
+import { kind as kept } from "#components/builds/kinds/kept-images/kind";
+import { readContext } from "#components/builds/live/context";
+import { buildConstants, buildsFolder, registryFolder } from "#components/builds/live/places";
+import { buildOf } from "#components/releases/schema/build";
+import { shellScripts } from "#provider/shell-file";
 import { folderWith, writeFiles } from "../../support/contexts";
 import {
   built,
@@ -99,7 +95,7 @@ RUN i=0; while [ $i -lt 50 ]; do echo line $((i += 1)); done
 RUN echo no such module >&2; ${"true; \\\n".repeat(25)} exit 3
 `,
   });
-  const error = await built("broken", context).catch((it: Error) => it.message);
+  const error = await built("broken", context).catch((error: Error) => error.message);
   expect(error).toMatch(/^building \S+ on one failed, so the release is unchanged/);
   expect(error).toMatch(/\n {2}#\d+ [\d.]+ line 50\n/);
   expect(error).toMatch(/\n {2}#\d+ [\d.]+ no such module\n[^]*Dockerfile:4\n.*exit code: 3$/);
@@ -125,7 +121,7 @@ test("the context arrives whole, in several pieces, without the workstation's pe
   chmodSync(join(context, "run"), 0o4770);
   symlinkSync("../large", join(context, "-dash/link"));
   const folder = await unpacked("whole", tagOf(await built("whole", context)));
-  expect(opened.progress.filter((it) => it.startsWith("sent "))).toHaveLength(2);
+  expect(opened.progress.filter((line) => line.startsWith("sent "))).toHaveLength(2);
   expect(listed(folder, "%P %m %l")).toEqual([
     "-dash 755 ",
     "-dash/link 777 ../large",
@@ -194,7 +190,7 @@ test("a build whose daemon is killed fails, its step ends, and the next build wo
     "root/line": "one",
   });
   utimesSync(join(context, "root/line"), 1e9, 1e9);
-  const outcome = built("killed", context).catch((it: Error) => it.message);
+  const outcome = built("killed", context).catch((error: Error) => error.message);
   const printed = (command: string, ...args: string[]) =>
     spawnSync(command, args, { encoding: "utf8" }).stdout.trim();
   const step = () => printed("pgrep", "-f", mark);
@@ -217,7 +213,8 @@ test("the cache loses copies of contexts at once, and layers that are both old a
   await built("heavy", context);
   const copiesAfter = async (limits: object) => {
     await onBuilder("remove_old_cache", limits);
-    return listed(onHost(`${buildsFolder}/cache`), "%f").filter((it) => it === "ballast").length;
+    return listed(onHost(`${buildsFolder}/cache`), "%f").filter((file) => file === "ballast")
+      .length;
   };
   expect(await copiesAfter({ KEPT_CACHE_MB: 1 })).toBe(1);
   expect(await copiesAfter({ KEPT_CACHE_HOURS: 0 })).toBe(1);
@@ -243,7 +240,7 @@ test("old images go with their layers, but not the one that ran before upgrades 
   expect(readFileSync(join(await unpacked("aged", tags[0]!), "line"), "utf8")).toBe("version 0");
   const storage = onHost(`${registryFolder}/docker/registry/v2`);
   // A manifest, a configuration and a layer for each, and nothing of the repositories that are not declared.
-  expect(listed(`${storage}/blobs`).filter((it) => it.endsWith("/data"))).toHaveLength(6 * 3);
+  expect(listed(`${storage}/blobs`).filter((file) => file.endsWith("/data"))).toHaveLength(6 * 3);
   expect(readdirSync(onHost("/var/lib/croft/builds/work/aged/app"))).not.toContain("context");
 
   const pinned = (pin: string) => image.refuse!(session, inputsFor("aged", "/none", { pin }));

@@ -75,7 +75,7 @@ const named = (steps: readonly Step[]) =>
 const images = "ctr -n k8s.io images";
 const repository = "builds.croft.internal/toy/toy";
 const imagesOn = async (host: string) =>
-  (await site.on(host, `${images} ls -q`)).split("\n").filter((it) => it.includes("/toy:"));
+  (await site.on(host, `${images} ls -q`)).split("\n").filter((image) => image.includes("/toy:"));
 
 async function tags(): Promise<string[]> {
   const list = await site.on("one", "curl -s --noproxy '*' 10.66.0.11:5099/v2/toy/toy/tags/list");
@@ -123,7 +123,7 @@ test("the preview and `check` name each context that cannot be built", async () 
   writeFiles(folder, { "linked/Dockerfile": "" });
   symlinkSync("../toy/app.py", join(folder, "linked/app.py"));
   const names = ["bare", "large", "linked"];
-  declare({ releases: Object.fromEntries(names.map((it) => [it, { build: `../${it}` }])) });
+  declare({ releases: Object.fromEntries(names.map((name) => [name, { build: `../${name}` }])) });
   try {
     for (const said of [await expectExit(1, "pulumi preview"), await croft("check", 1)]) {
       expect(said).toContain("releases.bare.build: ../bare has no Dockerfile; create it");
@@ -159,7 +159,7 @@ test("a new worker gets the image, and keeps it through the kubelet's garbage co
   declare({ withWorker: true });
   await site.lab("hosts");
   await site.up();
-  const pinned = current.filter((it) => !it.endsWith(firstTag));
+  const pinned = current.filter((image) => !image.endsWith(firstTag));
   expect(await imagesOn("two")).toEqual(pinned);
 
   // No pod uses either image there. That the earlier one goes shows that the collection has run.

@@ -1,13 +1,13 @@
 /** Kinds that change a whole host, on a site of one host that the test creates and removes. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import type { Session } from "../../../provider/kind";
-import { kind as packagesKind } from "../../../provider/kinds/packages/kind";
-import type { PackagesInputs } from "../../../provider/kinds/packages/resource";
-import { kind as serviceKind } from "../../../provider/kinds/service/kind";
-import type { ServiceInputs } from "../../../provider/kinds/service/resource";
-import { kind as kernelKind } from "../../../components/host/kinds/kernel/kind";
-import type { KernelInputs } from "../../../components/host/kinds/kernel/resource";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { kind as packagesKind } from "#provider/kinds/packages/kind";
+import type { PackagesInputs } from "#provider/kinds/packages/resource";
+import { kind as serviceKind } from "#provider/kinds/service/kind";
+import type { ServiceInputs } from "#provider/kinds/service/resource";
+import { kind as kernelKind } from "#components/host/kinds/kernel/kind";
+import type { KernelInputs } from "#components/host/kinds/kernel/resource";
 import { TestHost } from "../support/host";
 
 let session: Session;

@@ -5,10 +5,10 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, expect, test } from "vitest";
-import type { HostAccess } from "../../../provider/access";
-import { guardOfLogin } from "../../../provider/guard/guard";
-import { STORE } from "../../../provider/guard/revert";
-import { kind as keyKind } from "../../../provider/kinds/authorized-key/kind";
+import type { HostAccess } from "#provider/access";
+import { guardOfLogin } from "#provider/guard/guard";
+import { STORE } from "#provider/guard/revert";
+import { kind as keyKind } from "#provider/kinds/authorized-key/kind";
 import {
   BOOT_BREAKAGES,
   type Breakage,

@@ -93,10 +93,10 @@ test("the next run first ends what a killed engine has left", async () => {
 });
 
 test("two running engines do not disturb each other", async () => {
-  const one = await begin(host.engine(), "sleep 25; echo one");
+  const first = await begin(host.engine(), "sleep 25; echo one");
   await sleep(22_000);
   const two = await begin(host.engine(), "echo two");
-  expect(await Promise.all([one.said, two.said])).toEqual(["one\n", "two\n"]);
+  expect(await Promise.all([first.said, two.said])).toEqual(["one\n", "two\n"]);
 });
 
 test("work that no engine follows ends by itself", async () => {

@@ -5,9 +5,9 @@
 import { appendFileSync, cpSync, mkdirSync } from "node:fs";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { debianSources, expirySetting } from "../../../lab/twin/debian-sources";
-import { TESTING } from "../../../lab/twin/recipe";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { debianSources, expirySetting } from "#lab/twin/debian-sources";
+import { TESTING } from "#lab/twin/recipe";
 import { asInstalled, NewUser, password } from "../support/new-user";
 import { addressIn, inventoryOf, kubernetes as kubernetes } from "../support/own-site";
 import { installPackage } from "../support/package";

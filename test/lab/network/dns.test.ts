@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { catalogue } from "../../../artifacts/catalogue";
+import { catalogue } from "#artifacts/catalogue";
 import { LabSite } from "../support/site";
 
 const inventory = "stacks/lab.yaml";

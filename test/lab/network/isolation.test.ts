@@ -4,10 +4,10 @@
  * server, in whose place a plain listener has its port, load balancers, IPv6 as the pod network, and UDP other than DNS and VXLAN.
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { stderrProgress } from "../../../lab/progress";
-import { ensureWorkstation } from "../../../lab/toolchain/workstation";
-import { quote } from "../../../provider/shell-file";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { stderrProgress } from "#lab/progress";
+import { ensureWorkstation } from "#lab/toolchain/workstation";
+import { quote } from "#provider/shell-file";
 import { connections, server } from "../support/connections";
 import { labImage } from "../support/images";
 import { declareInitSite } from "../support/init-site";
@@ -114,11 +114,14 @@ afterAll(async () => {
 
 const webApp = (host: string, node = solo) => `--connect-to ::${node}: https://${host}/`;
 const loggedIn = (request: string) => `-b session=1 ${request}`;
-const otherHosts = [`second.${domain}`, "any.wild.test", "unknown.test"].map((it) => webApp(it));
+const otherHosts = [`second.${domain}`, "any.wild.test", "unknown.test"].map((host) =>
+  webApp(host),
+);
 
 async function expectStatus(status: number, requests: readonly string[]): Promise<void> {
-  const tried = () => Promise.all(requests.map(async (one) => [one, await visitor.status(one)]));
-  await expect.poll(tried, patiently).toEqual(requests.map((one) => [one, status]));
+  const tried = () =>
+    Promise.all(requests.map(async (request) => [request, await visitor.status(request)]));
+  await expect.poll(tried, patiently).toEqual(requests.map((request) => [request, status]));
 }
 
 /** Requests from the visitor that the firewall is to stop. No policy would stop those to the chart. */
@@ -129,7 +132,9 @@ async function sideDoors(): Promise<string[]> {
     ),
   );
   return [
-    ...addresses.flatMap((it) => it.split(" ")).map((address) => `http://${address}:8080/`),
+    ...addresses
+      .flatMap((address) => address.split(" "))
+      .map((address) => `http://${address}:8080/`),
     "http://10.66.0.2:8099/",
     "https://[2001:db8::11]:6443/livez",
     "http://[2001:db8::11]:9090/",
@@ -185,7 +190,7 @@ async function expectPublished(): Promise<void> {
       `${serviceAddress}:8080`,
       "[fd07::11]:9090",
       "[2001:db8::11]:8200",
-    ].map((it) => `http://${it}/`),
+    ].map((target) => `http://${target}/`),
   ]);
 }
 

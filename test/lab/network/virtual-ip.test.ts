@@ -52,7 +52,7 @@ test("it leaves a host that is switched off", async () => {
     const others = nodes.filter((node) => node !== active);
     const has = `ip -o addr show to ${address} | grep -c . || true`;
     const found = await Promise.all(others.map((node) => site.on(node, has)));
-    expect(found.map((it) => it.trim()).sort()).toEqual(["0", "1"]);
+    expect(found.map((line) => line.trim()).sort()).toEqual(["0", "1"]);
   } finally {
     await site.lab("fault", "start", active);
   }

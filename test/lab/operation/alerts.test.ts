@@ -3,7 +3,7 @@
  * The receiver is Debian's ntfy.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { twinNetwork } from "#lab/twin/plan";
 import { ensureNtfy, startNtfy } from "../../support/ntfy";
 import { guestbook } from "../support/applications";
 import { notes, RecoverySite } from "../support/recovery";

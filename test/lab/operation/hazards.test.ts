@@ -136,9 +136,9 @@ test("hazards show in no preview, are found, and go away with their advice", asy
   const seen = JSON.stringify(found, undefined, 2);
   expect(found.length, seen).toBe(cases.length);
   for (const { subject, problem, hosts, follow } of cases) {
-    const one = found.find((hazard) => problem.test(hazard.problem));
-    expect(one?.subject, `${problem} in ${seen}`).toBe(subject);
-    await site.on(hosts[0], `set -e; ${follow(one!.advice)}`);
+    const matching = found.find((hazard) => problem.test(hazard.problem));
+    expect(matching?.subject, `${problem} in ${seen}`).toBe(subject);
+    await site.on(hosts[0], `set -e; ${follow(matching!.advice)}`);
   }
   expect(await hazards()).toEqual([]);
 });

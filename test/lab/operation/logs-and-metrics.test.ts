@@ -8,9 +8,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { type Figure, printFigures } from "../../../bench/figures";
-import { traffic } from "../../../bench/traffic";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { type Figure, printFigures } from "#bench/figures";
+import { traffic } from "#bench/traffic";
+import { twinNetwork } from "#lab/twin/plan";
 import { alertServices, botToken } from "../../support/alert-services";
 import { freePorts } from "../../support/free-ports";
 import { withBrowser } from "../support/browser";
@@ -127,7 +127,7 @@ test("a bad rule fails the preview, and a good one alerts on the metrics of both
   const messages = () => services.deliveries.map(({ body }) => String(body["text"]).trim());
   await expect.poll(messages, patiently).toContain("2 pods have metrics");
   // The heartbeat's alert is firing too.
-  expect((await statusOf(site)).problems.filter((one) => one.startsWith("alert"))).toEqual([
+  expect((await statusOf(site)).problems.filter((problem) => problem.startsWith("alert"))).toEqual([
     "alert Measured: 2 pods have metrics",
   ]);
   const may = (namespace: string) =>

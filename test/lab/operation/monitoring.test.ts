@@ -10,8 +10,8 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { commonAlertTests } from "../../support/alert-rules";
-import { versions } from "../../../artifacts/versions";
-import { dashboards } from "../../../components/monitoring/dashboards";
+import { versions } from "#artifacts/versions";
+import { dashboards } from "#components/monitoring/dashboards";
 import { forgottenSilence } from "../support/hazards";
 import { eventually, LabSite } from "../support/site";
 import { lineOf } from "../support/steps";
@@ -212,7 +212,7 @@ async function unanswered(queries: Readonly<Record<string, string>>): Promise<st
     const paths = open.map(([, query]) => `query?query=${encodeURIComponent(query)}`);
     const answers = await ask<Answers>(...paths);
     open = open.filter((_, n) => answers[n]!.result.length === 0);
-    return open.map((one) => one.join(": "));
+    return open.map((pair) => pair.join(": "));
   };
   return inTime(300, rest, (left) => left.length === 0);
 }
@@ -317,7 +317,9 @@ test("a host that is down is reported within two minutes, and so is its return",
   }
   await eventually("the end of the alert", 600, heard("resolved HostAway node3"));
   expect(
-    notifications.filter((one) => one.includes("HostAway") && !one.endsWith(" node3")),
+    notifications.filter(
+      (notification) => notification.includes("HostAway") && !notification.endsWith(" node3"),
+    ),
   ).toEqual([]);
   await site.quiet(600);
 }, 1_800_000);
@@ -326,7 +328,9 @@ test("a pod that keeps failing is reported, and no other", async () => {
   await expectAlert(780, "firing PodFailing failing");
   await removePod();
   expect(
-    notifications.filter((one) => one.includes("PodFailing") && !one.endsWith(" failing")),
+    notifications.filter(
+      (notification) => notification.includes("PodFailing") && !notification.endsWith(" failing"),
+    ),
   ).toEqual([]);
 });
 

@@ -7,7 +7,7 @@ import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { parseDocument } from "yaml";
-import { printFigures } from "../../../bench/figures";
+import { printFigures } from "#bench/figures";
 import { MAKE_ARCHIVE } from "../../commands/patch/archive";
 import { Machines } from "../support/machines";
 import { nodes, theWebApp } from "../support/served";

@@ -47,7 +47,7 @@ test("a mount that stalls for longer than one timeout is no alarm", async () => 
     statusOf(site),
     sleep(18_000).then(() => signal("CONT")),
   ]);
-  expect(problems.filter((one) => one.includes("/srv/home"))).toEqual([]);
+  expect(problems.filter((problem) => problem.includes("/srv/home"))).toEqual([]);
 });
 
 test("a mount that hangs hides nothing else of its host", async () => {
@@ -74,7 +74,7 @@ test("without a quorum it names the dead host first, and not the one that is off
     const { problems, hosts, layers } = await statusOf(site);
     console.log(`status of half a site: ${Math.round(performance.now() - began)} ms`);
     expect(problems[0]).toMatch(/^node2: cannot be reached: connecting: /);
-    expect(problems.filter((one) => one.startsWith("node3"))).toEqual([]);
+    expect(problems.filter((problem) => problem.startsWith("node3"))).toEqual([]);
     expect(hosts.map(({ state }) => state)).toEqual(["up", "up", "unreachable", "offline"]);
     expect(layers["mesh"]?.summary).toBe("wireguard, 2 of 4 hosts connected");
   } finally {

@@ -7,9 +7,9 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { type Figure, printFigures } from "../../../bench/figures";
-import type { Report } from "../../../commands/status/report";
-import { upsDashboard } from "../../../components/monitoring/ups";
+import { type Figure, printFigures } from "#bench/figures";
+import type { Report } from "#commands/status/report";
+import { upsDashboard } from "#components/monitoring/ups";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { Machines } from "../support/machines";
@@ -86,7 +86,7 @@ async function valuesOf(query: string): Promise<string[]> {
 
 async function cephFlags(): Promise<string[]> {
   const dump = await site.on("store", "cephadm shell -- ceph osd dump -f json 2>/dev/null");
-  return (JSON.parse(dump) as { flags_set: string[] }).flags_set.filter((it) => /^no/.test(it));
+  return (JSON.parse(dump) as { flags_set: string[] }).flags_set.filter((flag) => /^no/.test(flag));
 }
 
 test("a UPS that is not found fails the run, and the next run continues", long, async () => {
@@ -218,12 +218,12 @@ exec /usr/local/lib/dummy-ups "$@"
   const [failed, began] = said.trim().split("\n").map(Number) as [number, number];
   expect(began - failed).toBeGreaterThan(44_000);
 
-  const [, one, watch] = (await goOff("store", "one", "watch")) as [number, number, number];
+  const [, node, watch] = (await goOff("store", "one", "watch")) as [number, number, number];
   // Waiting for the dead host would alone take the 150 seconds that containers and mounts are given.
   expect(watch - began).toBeLessThan(200_000);
   await recovers("on battery for too long", [began, watch], ...Object.keys(roles));
   const [told, running] = (await site.on("watch", "cat /var/lib/told")).trim().split(" ");
-  expect([Number(told) > one, running]).toEqual([true, "0"]);
+  expect([Number(told) > node, running]).toEqual([true, "0"]);
 });
 
 test(
@@ -285,10 +285,10 @@ test("somebody else's NUT server shuts the site down at low battery", long, asyn
   await startWriting("second");
   await site.on("spare", reports("OB LB"));
   const began = Date.now();
-  const [, , one] = await goOff("watch", "store", "one");
+  const [, , node] = await goOff("watch", "store", "one");
   expect(await machines.offSince("spare")).toBeUndefined();
   await site.on("spare", `${reports("OL")}; sleep 5; systemctl restart nut-server`);
-  await recovers("low battery at another NUT server", [began, one!], "one", "store", "watch");
+  await recovers("low battery at another NUT server", [began, node!], "one", "store", "watch");
 
   printFigures("Power outages, in seconds", figures);
 });

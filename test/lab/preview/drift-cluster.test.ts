@@ -2,4 +2,4 @@
 import { needsCeph, tamperingTests } from "../support/tampering-tests";
 import { tamperings } from "../support/tamperings";
 
-tamperingTests(tamperings.filter((one) => !needsCeph(one)));
+tamperingTests(tamperings.filter((tampering) => !needsCeph(tampering)));

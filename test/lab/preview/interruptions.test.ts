@@ -69,12 +69,12 @@ const breaks: readonly Break[] = [
   },
 ];
 
-test.each(breaks)("$title: one clear error, and then a run that completes", async (one) => {
+test.each(breaks)("$title: one clear error, and then a run that completes", async (breakage) => {
   expect(await site.preview()).toEqual([]);
-  await one.break();
-  const { code, output } = await site.tryUp().finally(one.mend);
+  await breakage.break();
+  const { code, output } = await site.tryUp().finally(breakage.mend);
   expect(code).not.toBe(0);
-  expect(output).toMatch(one.error);
+  expect(output).toMatch(breakage.error);
   expect(output).not.toMatch(/\bat .*\.js:\d+/);
   await site.up();
   expect(await site.preview()).toEqual([]);

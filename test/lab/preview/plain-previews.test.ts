@@ -4,7 +4,7 @@
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { rows } from "../../../provider/text";
+import { rows } from "#provider/text";
 import { chart, declarePlainSite, twoCharts } from "../support/plain-site";
 import { LabSite } from "../support/site";
 

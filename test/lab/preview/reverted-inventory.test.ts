@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { loadKinds } from "../../../provider/kinds/registry";
+import { loadKinds } from "#provider/kinds/registry";
 import { LabSite } from "../support/site";
 import { lineOf } from "../support/steps";
 import { leftAlone, widened } from "../support/widened";
@@ -95,7 +95,9 @@ test("a change in every layer is applied as its preview shows", async () => {
   expect(await site.preview()).toEqual([]);
   const ours = await loadKinds();
   const kinds = new Set((await site.resources()).map(({ kind }) => kind));
-  untouched = [...kinds].filter((it) => ours.has(it) && !steps.some(({ kind }) => kind === it));
+  untouched = [...kinds].filter(
+    (candidate) => ours.has(candidate) && !steps.some(({ kind }) => kind === candidate),
+  );
 });
 
 test("the previous inventory restores every resource", async () => {

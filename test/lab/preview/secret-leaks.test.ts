@@ -7,7 +7,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { stackPaths } from "../../../lab/paths";
+import { stackPaths } from "#lab/paths";
 import { found, secretTexts } from "../support/secrets";
 import { LabSite } from "../support/site";
 

@@ -5,8 +5,8 @@
 import { existsSync, rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { formerFlags } from "../support/released";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { quote } from "../../../provider/shell-file";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { quote } from "#provider/shell-file";
 import { writeFiles } from "../../support/contexts";
 import type { Answer } from "../support/new-user";
 import { changes, each, login, notes, RecoverySite, unlock, yesTo } from "../support/recovery";

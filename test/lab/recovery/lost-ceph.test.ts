@@ -3,11 +3,11 @@
  * continues where the one before has ended. Not proved here: virtual disks, and repositories on the CephFS.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ensureWorkstation } from "../../../lab/toolchain/workstation";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { stderrProgress } from "../../../lab/progress";
-import { twinNetwork } from "../../../lab/twin/plan";
-import { quote } from "../../../provider/shell-file";
+import { ensureWorkstation } from "#lab/toolchain/workstation";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { stderrProgress } from "#lab/progress";
+import { twinNetwork } from "#lab/twin/plan";
+import { quote } from "#provider/shell-file";
 import { ensureS3Server, S3Server } from "../../support/s3-server";
 import { guestbook } from "../support/applications";
 import { ledgerOn } from "../support/ledger";

@@ -5,11 +5,11 @@
 import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { stderrProgress } from "../../../lab/progress";
-import { ensureWorkstation } from "../../../lab/toolchain/workstation";
-import { twinNetwork } from "../../../lab/twin/plan";
-import { quote } from "../../../provider/shell-file";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { stderrProgress } from "#lab/progress";
+import { ensureWorkstation } from "#lab/toolchain/workstation";
+import { twinNetwork } from "#lab/twin/plan";
+import { quote } from "#provider/shell-file";
 import { writeFiles } from "../../support/contexts";
 import { ensureS3Server, S3Server } from "../../support/s3-server";
 import {
@@ -68,7 +68,7 @@ const shop = [
 const chart = {
   "Chart.yaml": "{ apiVersion: v2, name: shop, version: 1.0.0 }",
   "templates/all.yaml": shop
-    .map((one) => stringify(one, { aliasDuplicateObjects: false }))
+    .map((object) => stringify(object, { aliasDuplicateObjects: false }))
     .join("---\n"),
   "templates/secret.yaml": `apiVersion: v1
 kind: Secret

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { printFigures } from "../../../bench/figures";
+import { printFigures } from "#bench/figures";
 import { guestbook } from "../support/applications";
 import { suiteTest } from "../support/gate";
 import {

@@ -5,8 +5,8 @@
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { quote } from "../../../provider/shell-file";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { quote } from "#provider/shell-file";
 import { folderWith, writeFiles } from "../../support/contexts";
 import { each, notes, notesServer, preparation, RecoverySite, yesTo } from "../support/recovery";
 import { releasedProject } from "../support/released-project";

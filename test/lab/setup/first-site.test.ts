@@ -8,10 +8,10 @@ import { appendFileSync, readFileSync, statSync } from "node:fs";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { parseDocument } from "yaml";
-import { type Figure, printFigures } from "../../../bench/figures";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { stderrProgress } from "../../../lab/progress";
-import { ensureWorkstation } from "../../../lab/toolchain/workstation";
+import { type Figure, printFigures } from "#bench/figures";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { stderrProgress } from "#lab/progress";
+import { ensureWorkstation } from "#lab/toolchain/workstation";
 import { withBrowser } from "../support/browser";
 import { suiteTest } from "../support/gate";
 import { type Answer, asInstalled, NewUser, password } from "../support/new-user";
@@ -115,7 +115,7 @@ test("up brings up the site, and its advice makes the start page open", long, as
   expect(user.read("datacentre/Pulumi.home.yaml")).not.toContain(noted);
 
   const [, ...servers] = /hand out (\S+) and (\S+) for DNS/.exec(shown)!;
-  user.write(".system/etc/resolv.conf", servers.map((one) => `nameserver ${one}\n`).join(""));
+  user.write(".system/etc/resolv.conf", servers.map((server) => `nameserver ${server}\n`).join(""));
   await user.type(/sudo cp .*/.exec(shown)![0]);
   const served = await user.type("curl -fsSi https://home.internal/ca.crt");
   expect(served).toContain(authority());

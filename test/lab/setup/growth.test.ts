@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { stackPaths } from "../../../lab/paths";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { stackPaths } from "#lab/paths";
 import { guestbook } from "../support/applications";
 import { ledgerOn } from "../support/ledger";
 import { confirmUpdate, preparation, RecoverySite, yesTo } from "../support/recovery";

@@ -5,7 +5,7 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { MaasClient } from "../../../devices/maas/client";
+import { MaasClient } from "#devices/maas/client";
 import { MaasSimulator } from "../../devices/maas/simulator";
 import { withMaas } from "../support/devices";
 import { Machines } from "../support/machines";

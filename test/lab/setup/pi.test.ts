@@ -3,7 +3,7 @@
  * NFS, and without the internet Drupal and Grafana.
  */
 import { afterAll, expect, test } from "vitest";
-import { quote } from "../../../provider/shell-file";
+import { quote } from "#provider/shell-file";
 import { ExampleSite } from "../support/example-site";
 
 const example = new ExampleSite("pi");

@@ -7,8 +7,8 @@ import { execSync } from "node:child_process";
 import { cpSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { cacheFolder } from "../../../lab/paths";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { cacheFolder } from "#lab/paths";
 import { guestbook } from "../support/applications";
 import type { Answer } from "../support/new-user";
 import {

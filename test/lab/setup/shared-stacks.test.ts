@@ -6,7 +6,7 @@ import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { cacheFolder } from "../../../lab/paths";
+import { cacheFolder } from "#lab/paths";
 import {
   changes,
   confirmUpdate,

@@ -117,7 +117,10 @@ test("an object that exists but is not in the state is adopted", async () => {
   const { urn } = deployment.resources.find(({ type }) => type === kind)!;
   deployment.resources = deployment.resources
     .filter((resource) => resource.urn !== urn)
-    .map((one) => ({ ...one, dependencies: one.dependencies?.filter((d) => d !== urn) ?? [] }));
+    .map((resource) => ({
+      ...resource,
+      dependencies: resource.dependencies?.filter((d) => d !== urn) ?? [],
+    }));
   const file = join(folder, "state.json");
   writeFileSync(file, JSON.stringify(state));
   const imported = await site.run("pulumi", ["stack", "import", "--file", file]);

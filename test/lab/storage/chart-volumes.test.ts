@@ -3,7 +3,7 @@
  * disk is a bind mount in /etc/fstab.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import { guestbook } from "../support/applications";
 import { ledgerOn } from "../support/ledger";
 import { preparation, RecoverySite, yesTo } from "../support/recovery";

@@ -170,7 +170,7 @@ test("a pod waits for a disk that /etc/fstab lists, and preview and status say s
   await up;
   expect(await onNode("cat /mnt/usb/recordings/film")).toBe("film\n");
   const { notes, problems } = await statusOf(data.site);
-  expect(problems.filter((one) => one.startsWith("camera"))).toEqual([]);
+  expect(problems.filter((problem) => problem.startsWith("camera"))).toEqual([]);
   expect(notes).toContainEqual(
     expect.objectContaining({
       subject: "volume node1:/mnt/usb/recordings",
@@ -216,7 +216,7 @@ test("a volume above its size is reported until its size is raised, and leftover
   await onNode(`set -e; mkdir -p ${left} ${metrics}; cd ${left}; seq 11000 | xargs touch; truncate -s 3G 1
     systemctl is-active croft-volume-sizes.timer; systemctl start croft-volume-sizes; truncate -s 1G 2`);
   const { notes, problems } = await statusOf(data.site);
-  expect(problems.filter((one) => one.startsWith("volume tape/"))).toEqual([]);
+  expect(problems.filter((problem) => problem.startsWith("volume tape/"))).toEqual([]);
   expect(notes).toContainEqual(
     expect.objectContaining({
       subject: `leftover node1:${left}`,

@@ -1,8 +1,8 @@
 /** No backup or edit loses data on the site that `init` writes. The edits are applied with plain Pulumi, and each advice is followed. */
 import { resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { quote } from "../../../provider/shell-file";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { quote } from "#provider/shell-file";
 import { chartYaml, writeFolder } from "../../support/charts";
 import { bookOn } from "../support/book";
 import { shellRelease } from "../support/data-site";

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type Figure, printFigures } from "../../../bench/figures";
+import { type Figure, printFigures } from "#bench/figures";
 import { DataSite } from "../support/data-site";
 import {
   awaitFailover,

@@ -5,7 +5,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { type Figure, printFigures } from "../../../bench/figures";
+import { type Figure, printFigures } from "#bench/figures";
 import { addressesIn } from "../support/own-site";
 import { LabSite } from "../support/site";
 import { startWriting } from "../support/writing";

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { catalogue } from "../../../artifacts/catalogue";
+import { catalogue } from "#artifacts/catalogue";
 import { eventually, LabSite } from "../support/site";
 
 const inventory = "stacks/lab.yaml";

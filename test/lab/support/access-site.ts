@@ -4,7 +4,7 @@ import { createServer as createHttpServer, type RequestListener } from "node:htt
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { twinNetwork } from "#lab/twin/plan";
 import { certifiedFor } from "../../support/certificate";
 import { labImage } from "./images";
 import { addressIn } from "./own-site";

@@ -1,8 +1,8 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { openSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { stderrProgress } from "../../../lab/progress";
-import { ensureWorkstation } from "../../../lab/toolchain/workstation";
+import { stderrProgress } from "#lab/progress";
+import { ensureWorkstation } from "#lab/toolchain/workstation";
 import { certifiedFor } from "../../support/certificate";
 
 /** Pebble, Let's Encrypt's own server for tests, on the workstation. To it, all names lead to the same host. */
@@ -50,8 +50,8 @@ export class AcmeServer {
     const env = { ...process.env, PEBBLE_VA_NOSLEEP: "1" };
     const run = (program: string, ...args: readonly string[]) =>
       spawn(program, args, { cwd: folder, env, stdio: ["ignore", log, log] });
-    const others = ["http01", "https01", "tlsalpn01", "defaultIPv6"].flatMap((it) => [
-      `-${it}`,
+    const others = ["http01", "https01", "tlsalpn01", "defaultIPv6"].flatMap((option) => [
+      `-${option}`,
       "",
     ]);
     return new AcmeServer(

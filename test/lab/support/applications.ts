@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 
 /** A broker without passwords. Its image has `mosquitto_pub` and `mosquitto_sub` too. */
 export const mosquitto = {

@@ -1,10 +1,10 @@
-import { kind as firewallKind } from "../../../components/host/kinds/firewall/kind";
-import { file, renderFile, unit, unitText } from "../../../components/host/kinds/firewall/shell";
-import type { HostAccess } from "../../../provider/access";
-import { guardOfNetwork } from "../../../provider/guard/guard";
-import type { Session } from "../../../provider/kind";
-import { kind as keyKind } from "../../../provider/kinds/authorized-key/kind";
-import type { AuthorizedKeyInputs } from "../../../provider/kinds/authorized-key/resource";
+import { kind as firewallKind } from "#components/host/kinds/firewall/kind";
+import { file, renderFile, unit, unitText } from "#components/host/kinds/firewall/shell";
+import type { HostAccess } from "#provider/access";
+import { guardOfNetwork } from "#provider/guard/guard";
+import type { Session } from "#provider/kind";
+import { kind as keyKind } from "#provider/kinds/authorized-key/kind";
+import type { AuthorizedKeyInputs } from "#provider/kinds/authorized-key/resource";
 
 /** An engine that breaks a host. */
 export interface Breaker {

@@ -59,7 +59,7 @@ export async function longestGap(site: LabSite): Promise<number> {
     last = performance.now();
   };
   const clients = setInterval(
-    () => void brokerAnswers(broker.address).then((it) => it && note()),
+    () => void brokerAnswers(broker.address).then((answers) => answers && note()),
     250,
   );
   try {

@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, type Page } from "playwright-core";
-import { stderrProgress } from "../../../lab/progress";
-import { ensureWorkstation } from "../../../lab/toolchain/workstation";
-import { run } from "../../../lab/twin/run";
+import { stderrProgress } from "#lab/progress";
+import { ensureWorkstation } from "#lab/toolchain/workstation";
+import { run } from "#lab/twin/run";
 
 /** How a device in the home network finds and trusts a site's web apps. */
 export interface BrowserArgs {

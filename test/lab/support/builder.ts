@@ -3,23 +3,19 @@ import { execFileSync, spawn } from "node:child_process";
 import { cpSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { vi } from "vitest";
-import { catalogue } from "../../../artifacts/catalogue";
-import { mirrorPath } from "../../../artifacts/resolve";
-import { Upstream } from "../../../artifacts/upstream";
-import { kind as image } from "../../../components/builds/kinds/built-images/kind";
-import type { BuiltImagesInputs } from "../../../components/builds/kinds/built-images/resource";
-import { readContext } from "../../../components/builds/live/context";
-import {
-  buildkitFolder,
-  registryFolder,
-  registryPort,
-} from "../../../components/builds/live/places";
-import { renderRegistry } from "../../../components/builds/render";
-import { buildOf } from "../../../components/releases/schema/build";
-import { fillFile, httpFolder } from "../../../lab/mirror/files";
-import { stderrProgress } from "../../../lab/progress";
-import { withFileLock } from "../../../lab/toolchain/file-lock";
-import { cacheLock } from "../../../lab/toolchain/toolchain";
+import { catalogue } from "#artifacts/catalogue";
+import { mirrorPath } from "#artifacts/resolve";
+import { Upstream } from "#artifacts/upstream";
+import { kind as image } from "#components/builds/kinds/built-images/kind";
+import type { BuiltImagesInputs } from "#components/builds/kinds/built-images/resource";
+import { readContext } from "#components/builds/live/context";
+import { buildkitFolder, registryFolder, registryPort } from "#components/builds/live/places";
+import { renderRegistry } from "#components/builds/render";
+import { buildOf } from "#components/releases/schema/build";
+import { fillFile, httpFolder } from "#lab/mirror/files";
+import { stderrProgress } from "#lab/progress";
+import { withFileLock } from "#lab/toolchain/file-lock";
+import { cacheLock } from "#lab/toolchain/toolchain";
 import { openSession, type Opened } from "../../provider/support/sessions";
 import { Sshd } from "../../provider/support/sshd";
 import { ensurePackages } from "../../run/setup";
@@ -35,7 +31,7 @@ export const onHost = (path: string) => path.replace("/var/lib/croft", join(sshd
 
 /** Unpacks the archive of the lab's mirror where only the SSH server sees it. */
 async function installBuildkit(): Promise<void> {
-  const row = catalogue().find((it) => it.name === "buildkit" && it.architecture === "amd64")!;
+  const row = catalogue().find((row) => row.name === "buildkit" && row.architecture === "amd64")!;
   await withFileLock(cacheLock(), () => fillFile(row, new Upstream(), stderrProgress()));
   await opened.session.run(sshd.access("one"), {
     text: 'mkdir -p "$to" && mount -t tmpfs none "$to" && tar -xf "$archive" -C "$to"',

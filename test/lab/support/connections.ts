@@ -1,4 +1,4 @@
-import { quote } from "../../../provider/shell-file";
+import { quote } from "#provider/shell-file";
 import type { LabSite } from "./site";
 
 /** Answers HTTP on the ports in its arguments, at all addresses, with $STATUS or else 200, which a request with a cookie always gets. In Perl, which every Debian has. */
@@ -49,5 +49,7 @@ export async function connections(
       .split("\n")
       .find((line) => line.startsWith(`${target} `))
       ?.slice(target.length + 1);
-  return Object.fromEntries(Object.entries(targets).map(([name, it]) => [name, resultOf(it)]));
+  return Object.fromEntries(
+    Object.entries(targets).map(([name, target]) => [name, resultOf(target)]),
+  );
 }

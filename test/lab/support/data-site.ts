@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect } from "vitest";
 import { parseDocument } from "yaml";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import { labImage } from "./images";
 import { addressIn, inventoryOf, kubernetes } from "./own-site";
 import { type Finished, LabSite } from "./site";
@@ -110,7 +110,7 @@ export class DataSite {
     writeFileSync(this.inventory, this.original);
     await this.site.up();
     const document = parseDocument(this.original);
-    for (const name of releases.filter((one) => !document.hasIn(["releases", one]))) {
+    for (const name of releases.filter((release) => !document.hasIn(["releases", release]))) {
       await this.kubectl(`delete namespace ${name} --ignore-not-found --timeout=170s`);
       await this.site.on("node1", `rm -rf /srv/home/volumes/${name}`);
     }
@@ -150,7 +150,7 @@ export class DataSite {
   async attention(subject: RegExp): Promise<string[]> {
     const { attention } = await statusOf(this.site);
     return attention
-      .filter((one) => subject.test(one.subject))
+      .filter((problem) => subject.test(problem.subject))
       .map(({ problem, advice }) => `${problem} | ${advice}`);
   }
 

@@ -192,7 +192,7 @@ export function randomDrifts(
   return random
     .shuffled(resources.filter(({ kind }) => kind in ways))
     .map((resource) => drift(resource, random))
-    .filter((one) => one !== undefined)
+    .filter((tampering) => tampering !== undefined)
     .slice(0, most);
 }
 
@@ -200,11 +200,11 @@ function drift({ kind, name, inputs }: Existing, random: Random): Tampering | un
   const known = inputs as Required<Inputs>;
   const possible = ways[kind]!(known, random);
   if (possible.length === 0) return undefined;
-  const one = random.pick(possible);
+  const drift = random.pick(possible);
   return {
-    title: `${name}: ${one.command}`,
-    host: one.from ?? known.access.host,
-    command: one.command,
-    rows: [row(kind, name, one.field)],
+    title: `${name}: ${drift.command}`,
+    host: drift.from ?? known.access.host,
+    command: drift.command,
+    rows: [row(kind, name, drift.field)],
   };
 }

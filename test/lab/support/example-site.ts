@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { parseDocument } from "yaml";
-import { Twin } from "../../../lab/twin/twin";
-import { quote } from "../../../provider/shell-file";
+import { Twin } from "#lab/twin/twin";
+import { quote } from "#provider/shell-file";
 import { LabSite } from "./site";
 
 /** The twin of an example stack, used with plain `pulumi`. */

@@ -2,8 +2,8 @@
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse, stringify } from "yaml";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
-import { quote } from "../../../provider/shell-file";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { quote } from "#provider/shell-file";
 import { declareInitSite } from "./init-site";
 import { LabSite } from "./site";
 

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import type { Hazard } from "../../../commands/status/hazards/hazards";
+import type { Hazard } from "#commands/status/hazards/hazards";
 import type { LabSite } from "./site";
 
 /** What needs a person, according to `croft status --json`. */
@@ -27,7 +27,7 @@ export async function forgottenSilence(site: LabSite): Promise<void> {
     await add("alertname=TooHot");
     const id = await add("alertname=~.+");
     const all = await attention(site);
-    const advice = all.filter(isSilence).map((one) => one.advice);
+    const advice = all.filter(isSilence).map((hazard) => hazard.advice);
     expect(advice, JSON.stringify(all)).toEqual([expect.stringContaining(id)]);
     await site.on("gate", commandIn(advice[0]!));
     expect((await attention(site)).filter(isSilence)).toEqual([]);

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import { afterAll } from "vitest";
 import { parse } from "yaml";
-import type { HostAccess } from "../../../provider/access";
-import { HostSession } from "../../../provider/ssh/host-session";
-import { Pool } from "../../../provider/ssh/pool";
-import { Probes } from "../../../provider/ssh/probes";
+import type { HostAccess } from "#provider/access";
+import { HostSession } from "#provider/ssh/host-session";
+import { Pool } from "#provider/ssh/pool";
+import { Probes } from "#provider/ssh/probes";
 import { raiseOwnSite } from "./own-site";
 import { LabSite } from "./site";
 

@@ -1,5 +1,5 @@
 import { parseDocument } from "yaml";
-import { catalogue } from "../../../artifacts/catalogue";
+import { catalogue } from "#artifacts/catalogue";
 import { eventually, type LabSite } from "./site";
 
 /** Reference of an image that every lab has. Flannel's has a shell. */

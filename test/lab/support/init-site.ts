@@ -1,7 +1,7 @@
 import { type Document, parseDocument } from "yaml";
-import { parseMachine } from "../../../commands/init/arguments";
-import { suggestedDestination } from "../../../commands/init/backups";
-import { siteFiles } from "../../../commands/init/files";
+import { parseMachine } from "#commands/init/arguments";
+import { suggestedDestination } from "#commands/init/backups";
+import { siteFiles } from "#commands/init/files";
 import { addressIn } from "./own-site";
 import { LabSite } from "./site";
 

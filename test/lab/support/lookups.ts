@@ -1,6 +1,6 @@
 /** A release that keeps asking the cluster's DNS from one node. */
 import { expect } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import type { RecoverySite } from "./recovery";
 
 /** Without a second attempt, each query that gets no answer is a failure. */

@@ -1,11 +1,11 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { containerState, ensureHosts, startHost } from "../../../lab/twin/hosts";
-import { ensureImage } from "../../../lab/twin/image";
-import type { TwinHost } from "../../../lab/twin/plan";
-import { removeHost } from "../../../lab/twin/remove";
-import { Twin } from "../../../lab/twin/twin";
+import { containerState, ensureHosts, startHost } from "#lab/twin/hosts";
+import { ensureImage } from "#lab/twin/image";
+import type { TwinHost } from "#lab/twin/plan";
+import { removeHost } from "#lab/twin/remove";
+import { Twin } from "#lab/twin/twin";
 import type { Hardware } from "../../devices/maas/simulator";
 
 /** The containers of a twin, as machines that have an outlet, and that MaaS installs. */

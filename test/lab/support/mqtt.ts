@@ -2,8 +2,8 @@ import { connect } from "node:net";
 
 /** Only for less than 128 bytes, whose length is one byte. @see MQTT 3.1.1, chapter 2 */
 function packet(type: number, ...parts: readonly (string | readonly number[])[]): Buffer {
-  const body = parts.flatMap((it) =>
-    typeof it === "string" ? [0, it.length, ...Buffer.from(it)] : it,
+  const body = parts.flatMap((part) =>
+    typeof part === "string" ? [0, part.length, ...Buffer.from(part)] : part,
   );
   return Buffer.from([type, body.length, ...body]);
 }

@@ -11,8 +11,8 @@ import {
 import { homedir, tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { parse, stringify } from "yaml";
-import { cacheFolder, stackPaths } from "../../../lab/paths";
-import { quote } from "../../../provider/shell-file";
+import { cacheFolder, stackPaths } from "#lab/paths";
+import { quote } from "#provider/shell-file";
 import type { LabSite } from "./site";
 import { inTerminal } from "./terminal";
 

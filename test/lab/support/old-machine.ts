@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot, stackPaths } from "../../../lab/paths";
+import { projectRoot, stackPaths } from "#lab/paths";
 import type { LabSite } from "./site";
 
 /**

@@ -1,6 +1,6 @@
 /** Sites for tests that need less than the lab. */
 import { stringify } from "yaml";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { twinNetwork } from "#lab/twin/plan";
 import { LabSite } from "./site";
 
 /** The address in a twin's network that ends in this number. */

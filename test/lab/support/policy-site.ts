@@ -1,6 +1,6 @@
 /** Releases on the control plane `solo` and on a worker, and the connections between them that network policies admit and drop. */
 import { expect } from "vitest";
-import { quote } from "../../../provider/shell-file";
+import { quote } from "#provider/shell-file";
 import { connections, server } from "./connections";
 import { labImage } from "./images";
 import type { LabSite } from "./site";

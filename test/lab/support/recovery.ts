@@ -4,9 +4,9 @@ import { once } from "node:events";
 import { mkdtempSync } from "node:fs";
 import { expect } from "vitest";
 import { parseDocument } from "yaml";
-import { versions } from "../../../artifacts/versions";
-import { cephMountPoint } from "../../../commands/init/files";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { versions } from "#artifacts/versions";
+import { cephMountPoint } from "#commands/init/files";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import { Machines } from "./machines";
 import { type Answer, asInstalled, NewUser, password } from "./new-user";
 import { addressIn, inventoryOf, kubernetes as kubernetes } from "./own-site";
@@ -173,7 +173,7 @@ export class RecoverySite {
     domain: readonly Answer[] = [["Your domain [none]", ""]],
   ): Promise<string> {
     return this.user.type(
-      `npx croft init home ${machines.map((one) => `me@${this.addressOf(one)}`).join(" ")}`,
+      `npx croft init home ${machines.map((machine) => `me@${this.addressOf(machine)}`).join(" ")}`,
       ...machines.flatMap(() => login),
       changes,
       ...machines.map(() => sudo),
@@ -247,4 +247,4 @@ export class RecoverySite {
 
 /** The same rows for each Service. */
 export const each = (services: readonly string[], ...rows: readonly string[]) =>
-  Object.fromEntries(services.map((one) => [one, rows]));
+  Object.fromEntries(services.map((service) => [service, rows]));

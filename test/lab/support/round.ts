@@ -47,17 +47,17 @@ export async function tamper(site: LabSite, round: readonly Tampering[]): Promis
   const hosts = [...new Set(round.map(({ host }) => host))];
   await Promise.all(
     hosts.map(async (host) => {
-      for (const one of round.filter((other) => other.host === host))
-        await site.on(host, one.command);
+      for (const tampering of round.filter((other) => other.host === host))
+        await site.on(host, tampering.command);
     }),
   );
 }
 
-async function repair(site: LabSite, one: Tampering | undefined): Promise<readonly Step[]> {
+async function repair(site: LabSite, tampering: Tampering | undefined): Promise<readonly Step[]> {
   const up = site.up();
-  if (one?.heals !== undefined) {
+  if (tampering?.heals !== undefined) {
     await new Promise((resolve) => setTimeout(resolve, beforeHealingMilliseconds));
-    await site.on(one.host, one.heals);
+    await site.on(tampering.host, tampering.heals);
   }
   return up;
 }

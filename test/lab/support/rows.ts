@@ -1,4 +1,4 @@
-import { quote } from "../../../provider/shell-file";
+import { quote } from "#provider/shell-file";
 
 const client = `import sys, urllib.request as r
 sys.stdout.buffer.write(r.urlopen(sys.argv[1], sys.argv[2].encode() or None, 30).read())`;

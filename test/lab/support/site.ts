@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { sshArguments } from "../../../lab/twin/ssh";
-import { Twin } from "../../../lab/twin/twin";
+import { sshArguments } from "#lab/twin/ssh";
+import { Twin } from "#lab/twin/twin";
 import {
   changes,
   executed,

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import type { Report } from "../../../commands/status/report";
+import type { Report } from "#commands/status/report";
 import type { LabSite } from "./site";
 
 /** The report of `npx croft status`, whose exit status must agree with it. */

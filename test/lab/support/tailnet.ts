@@ -1,8 +1,8 @@
 /** A tailnet of lab hosts, with the real tailscaled and the test control server of Tailscale's Go module. */
 import { execFileSync } from "node:child_process";
-import { stderrProgress } from "../../../lab/progress";
-import { ensureBuilt } from "../../../lab/toolchain/toolchain";
-import { quote } from "../../../provider/shell-file";
+import { stderrProgress } from "#lab/progress";
+import { ensureBuilt } from "#lab/toolchain/toolchain";
+import { quote } from "#provider/shell-file";
 import type { LabSite } from "./site";
 
 export const ensureTailscale = () => ensureBuilt("tailscale", stderrProgress());

@@ -1,4 +1,4 @@
-import { topLevel } from "../../../provider/grpc/detailed-diff";
+import { topLevel } from "#provider/grpc/detailed-diff";
 
 /** A resource that a preview must show, and nothing else. */
 export interface Row {
@@ -72,12 +72,13 @@ const mostInOneRound = 12;
  */
 export function rounds(cases: readonly Tampering[]): Tampering[][] {
   const made: Tampering[][] = [];
-  for (const one of cases) {
+  for (const tampering of cases) {
     const fits = made.find(
-      (round) => round.length < mostInOneRound && round.every((other) => independent(one, other)),
+      (round) =>
+        round.length < mostInOneRound && round.every((other) => independent(tampering, other)),
     );
-    if (fits === undefined) made.push([one]);
-    else fits.push(one);
+    if (fits === undefined) made.push([tampering]);
+    else fits.push(tampering);
   }
   return made;
 }

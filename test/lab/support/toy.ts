@@ -1,5 +1,5 @@
 /** A small web app with a Dockerfile, and a site that builds it. */
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import { addressIn, inventoryOf, kubernetes } from "./own-site";
 import type { LabSite } from "./site";
 

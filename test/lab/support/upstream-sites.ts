@@ -6,7 +6,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { Mirror } from "../../../artifacts/resolve";
+import type { Mirror } from "#artifacts/resolve";
 
 const real = globalThis.fetch;
 let pulumiArchive: Buffer | undefined;
@@ -22,9 +22,9 @@ globalThis.fetch = async (resource, init) => {
     return real(mirror.registry + url.pathname + url.search, init);
   if (url.pathname.startsWith("/pulumi/pulumi/")) return pulumiFile(url.href);
 
-  const { wantedRows, statedByStacks } = await import("../../../artifacts/stated.js");
-  const { parseLock, rowKey } = await import("../../../artifacts/lock.js");
-  const { mirrorPath } = await import("../../../artifacts/resolve.js");
+  const { wantedRows, statedByStacks } = await import("#artifacts/stated");
+  const { parseLock, rowKey } = await import("#artifacts/lock");
+  const { mirrorPath } = await import("#artifacts/resolve");
   const wanted = wantedRows(statedByStacks(process.cwd()));
   const file = wanted.find(({ source }) => source === url.href);
   if (file !== undefined) return real(`${mirror.http}/${mirrorPath(file)}`, init);
@@ -33,17 +33,14 @@ globalThis.fetch = async (resource, init) => {
     .filter(({ checksum }) => checksum === url.href)
     .flatMap((row) =>
       rows
-        .filter((one) => rowKey(one) === rowKey(row))
+        .filter((candidate) => rowKey(candidate) === rowKey(row))
         .map(({ sha256 }) => `${sha256}  ${basename(row.source)}\n`),
     );
   return new Response(lines.join(""), { status: lines.length > 0 ? 200 : 404 });
 };
 
 async function pulumiFile(href: string): Promise<Response> {
-  const { url } = (await import("../../../artifacts/pulumi-release.js")).pulumiRelease(
-    "linux",
-    "x64",
-  );
+  const { url } = (await import("#artifacts/pulumi-release")).pulumiRelease("linux", "x64");
   const args = [
     "-c",
     "-I",

@@ -1,5 +1,5 @@
-import { twinNetwork } from "../../../lab/twin/plan";
-import { quote } from "../../../provider/shell-file";
+import { twinNetwork } from "#lab/twin/plan";
+import { quote } from "#provider/shell-file";
 import { addressIn } from "./own-site";
 import { LabSite } from "./site";
 

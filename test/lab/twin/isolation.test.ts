@@ -6,8 +6,8 @@ import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
-import { removeFirewall } from "../../../lab/twin/firewall";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { removeFirewall } from "#lab/twin/firewall";
+import { twinNetwork } from "#lab/twin/plan";
 import { hostKey } from "../../support/stacks";
 import { connections } from "../support/connections";
 import { counter } from "../support/images";
@@ -101,7 +101,8 @@ afterAll(async () => {
 /** Those of the endpoints to which a host can connect. */
 async function reachable(host: string, endpoints: readonly string[]): Promise<string[]> {
   const attempts = endpoints.map(
-    (it) => `if timeout 5 bash -c ': </dev/tcp/${it.replace(":", "/")}'; then echo ${it}; fi`,
+    (endpoint) =>
+      `if timeout 5 bash -c ': </dev/tcp/${endpoint.replace(":", "/")}'; then echo ${endpoint}; fi`,
   );
   return (await site.on(host, attempts.join("\n"))).split("\n").filter(Boolean);
 }

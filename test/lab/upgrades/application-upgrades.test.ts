@@ -13,8 +13,8 @@ import { pipeline } from "node:stream";
 import { gunzipSync } from "node:zlib";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument, stringify } from "yaml";
-import { parseLock, renderLock } from "../../../artifacts/lock";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { parseLock, renderLock } from "#artifacts/lock";
+import { twinNetwork } from "#lab/twin/plan";
 import { PrivateRegistry, type PushedImage } from "../../support/private-registry";
 import { book } from "../support/data-site";
 import { addressIn } from "../support/own-site";
@@ -112,7 +112,7 @@ async function readGuestbook(mirror: string): Promise<Required<Omit<PushedImage,
   return {
     architecture: "amd64",
     config,
-    layers: layers.map((one) => (one[0] === 0x1f ? gunzipSync(one) : one)),
+    layers: layers.map((layer) => (layer[0] === 0x1f ? gunzipSync(layer) : layer)),
   };
 }
 

@@ -9,7 +9,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { printFigures } from "../../../bench/figures";
+import { printFigures } from "#bench/figures";
 import { expectLockedCeph } from "../support/ceph-images";
 import { nodes } from "../support/served";
 import { eventually, LabSite } from "../support/site";

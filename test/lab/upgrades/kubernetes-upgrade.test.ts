@@ -6,8 +6,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { clusterImagesOf } from "../../../artifacts/versions";
-import { printFigures } from "../../../bench/figures";
+import { clusterImagesOf } from "#artifacts/versions";
+import { printFigures } from "#bench/figures";
 import { expectAllEncrypted, flagsOf } from "../support/hardening";
 import { nodes } from "../support/served";
 import { LabSite } from "../support/site";

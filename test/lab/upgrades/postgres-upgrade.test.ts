@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import { bulk, database, feeds, FeedsSite } from "../support/feeds";
 import { declareInitSite } from "../support/init-site";
 import { LabSite } from "../support/site";

@@ -6,7 +6,7 @@ import { rmSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import type * as initFiles from "../../../commands/init/files";
+import type * as initFiles from "#commands/init/files";
 import { chartYaml, deployment, writeFolder } from "../../support/charts";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
@@ -21,7 +21,7 @@ import { LabSite } from "../support/site";
 import { Visitor } from "../support/visitor";
 
 const stack = "written";
-const [one, two, serviceAddress] = [
+const [first, two, serviceAddress] = [
   addressIn(stack, 11),
   addressIn(stack, 12),
   addressIn(stack, 240),
@@ -107,7 +107,7 @@ async function expectConnections(
 }
 
 async function expectLogins(): Promise<void> {
-  const pages = [one, two].flatMap((node) =>
+  const pages = [first, two].flatMap((node) =>
     ["hole", "hub"].map((name) => `--connect-to ::${node}: https://${name}.${stack}.internal/`),
   );
   await expectStatus(401, ...pages);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
-import { applicationRecipes } from "../../../lab/mirror/images/applications/recipes";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import { writeFolder } from "../../support/charts";
 import { renovate } from "../../support/renovate";
 import { declareInitSite } from "../support/init-site";

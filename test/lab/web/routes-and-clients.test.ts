@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
-import { twinNetwork } from "../../../lab/twin/plan";
+import { twinNetwork } from "#lab/twin/plan";
 import { labImage } from "../support/images";
 import { brokerAnswers } from "../support/mqtt";
 import { addressIn } from "../support/own-site";
@@ -136,7 +136,10 @@ test("a release adds a name of its own, and paths to another release's name", as
   await response("shop", "/livez").toBe("\n200");
   const status = async () => {
     const { layers, problems } = await statusOf(site);
-    return [layers["pages"]?.summary, ...problems.filter((it) => it.startsWith("https:"))];
+    return [
+      layers["pages"]?.summary,
+      ...problems.filter((problem) => problem.startsWith("https:")),
+    ];
   };
   await expect
     .poll(status, patiently)

@@ -8,7 +8,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { quote } from "../../../provider/shell-file";
+import { quote } from "#provider/shell-file";
 import { certifiedFor } from "../../support/certificate";
 import { AcmeServer } from "../support/acme-server";
 import { LabSite } from "../support/site";

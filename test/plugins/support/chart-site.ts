@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "yaml";
-import { workstationVersions } from "../../../artifacts/versions";
-import { projectRoot } from "../../../lab/paths";
+import { workstationVersions } from "#artifacts/versions";
+import { projectRoot } from "#lab/paths";
 import { chartInventory, writeFolder } from "../../support/charts";
 import { type EngineProject, type Run, standInProject } from "../../support/engine-project";
 import { ControlPlane, HELM_BINARY } from "./control-plane";
@@ -22,7 +22,7 @@ const program = `
   const kubeconfig = require("node:fs").readFileSync("kubeconfig", "utf8");
   const artifacts = { catalogue: compiled("artifacts/catalogue").catalogue(), lock: [] };
   new (compiled("components/releases/releases").Releases)("releases", {
-    site, kubeconfig, clusterName: "home", otherServers: [], serverName: "kubernetes.default.svc", standsOn: [],
+    site, kubeconfig, clusterName: "home", otherServers: [], serverName: "kubernetes.default.svc", prerequisites: [],
     provider: new Provider("home", { kubeconfig, clusterIdentifier: "home" }),
     artifacts, charts: compiled("components/releases/charts/files").readChartFiles(site, artifacts, process.cwd()),
     secrets: { get: () => pulumi.secret(${JSON.stringify(stackSecret)}) },

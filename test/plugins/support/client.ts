@@ -1,9 +1,9 @@
 import { credentials, type ServiceError } from "@grpc/grpc-js";
 import { ResourceProviderClient } from "@pulumi/pulumi/proto/provider_grpc_pb";
 import * as proto from "@pulumi/pulumi/proto/provider_pb";
-import { listen, type Serving } from "../../../provider/grpc/serve";
-import { fromStruct, toStruct, type Properties } from "../../../provider/grpc/wire";
-import { standInHandlers, type StandIn } from "../../../lab/plugins/stand-in";
+import { listen, type Serving } from "#provider/grpc/serve";
+import { fromStruct, toStruct, type Properties } from "#provider/grpc/wire";
+import { standInHandlers, type StandIn } from "#lab/plugins/stand-in";
 
 /** Drives a stand-in over gRPC as the engine does. */
 export class StandInClient {

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "vitest";
-import { kind } from "../../../components/releases/kinds/release-objects/kind";
-import type { ReleaseObjectsInputs } from "../../../components/releases/kinds/release-objects/resource";
+import { kind } from "#components/releases/kinds/release-objects/kind";
+import type { ReleaseObjectsInputs } from "#components/releases/kinds/release-objects/resource";
 import { FakeSession } from "../../components/kubernetes/fake-session";
 import { ControlPlane, HELM_BINARY } from "./control-plane";
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll } from "vitest";
-import { TLS } from "../../../lab/plugins/tls/provider";
+import { TLS } from "#lab/plugins/tls/provider";
 import { StandInClient } from "./client";
 
 export const KEY = "tls:index/privateKey:PrivateKey";

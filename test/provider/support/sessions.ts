@@ -1,6 +1,6 @@
-import { HostSession } from "../../../provider/ssh/host-session";
-import { Pool } from "../../../provider/ssh/pool";
-import { Probes } from "../../../provider/ssh/probes";
+import { HostSession } from "#provider/ssh/host-session";
+import { Pool } from "#provider/ssh/pool";
+import { Probes } from "#provider/ssh/probes";
 import { afterFile } from "../../support/cleanup";
 import type { Sshd } from "./sshd";
 

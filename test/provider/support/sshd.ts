@@ -13,7 +13,7 @@ import { createConnection } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { HostAccess } from "../../../provider/access";
+import type { HostAccess } from "#provider/access";
 import { freePorts } from "../../support/free-ports";
 import { afterFile } from "../../support/cleanup";
 

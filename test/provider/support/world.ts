@@ -1,7 +1,7 @@
 import { expect } from "vitest";
-import type { OperationCall, ProviderHandlers } from "../../../provider/grpc/handlers";
-import type { AnyKind } from "../../../provider/kinds/registry";
-import { croftHandlers } from "../../../provider/server";
+import type { OperationCall, ProviderHandlers } from "#provider/grpc/handlers";
+import type { AnyKind } from "#provider/kinds/registry";
+import { croftHandlers } from "#provider/server";
 
 export const access = {
   host: "a",

@@ -1,12 +1,12 @@
 /** Every version that Croft pins or shows to its users, apart from the npm packages. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { type ArtifactRow, catalogue } from "../../../artifacts/catalogue";
-import { statedByStacks } from "../../../artifacts/stated";
-import { pluginVersions, startPageImage, workstationVersions } from "../../../artifacts/versions";
-import { platformOf, type Subject } from "../../../commands/outdated/survey";
-import { type ImageReference, parseImage } from "../../../inventory/image-reference";
-import { packageVersion } from "../../../lab/plugins/package-version";
+import { type ArtifactRow, catalogue } from "#artifacts/catalogue";
+import { statedByStacks } from "#artifacts/stated";
+import { pluginVersions, startPageImage, workstationVersions } from "#artifacts/versions";
+import { platformOf, type Subject } from "#commands/outdated/survey";
+import { type ImageReference, parseImage } from "#inventory/image-reference";
+import { packageVersion } from "#lab/plugins/package-version";
 
 /** Their versions follow that of Kubernetes or Ceph, which the example stacks state. */
 const following =

@@ -1,7 +1,7 @@
 /** No request leaves the process. Not proved here: the registries and GitHub themselves. */
 import { afterEach, expect, test, vi } from "vitest";
-import { pluginVersions, versions, workstationVersions } from "../../../artifacts/versions";
-import { projectRoot } from "../../../lab/paths";
+import { pluginVersions, versions, workstationVersions } from "#artifacts/versions";
+import { projectRoot } from "#lab/paths";
 import { reportPins } from "./report";
 
 afterEach(() => void vi.unstubAllGlobals());

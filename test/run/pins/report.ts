@@ -1,6 +1,6 @@
-import { Published } from "../../../artifacts/published";
-import { renderReport } from "../../../commands/outdated/render";
-import { survey } from "../../../commands/outdated/survey";
+import { Published } from "#artifacts/published";
+import { renderReport } from "#commands/outdated/render";
+import { survey } from "#commands/outdated/survey";
 import { pinsOf } from "./pins";
 
 /** The pins that are behind, and those that could not be checked. */

@@ -127,7 +127,7 @@ function filesOfPath(path: string): string[] {
     .map(([name]) => name);
   const [folder = ""] = Object.keys(filesByFolder)
     .filter((folder) => path.startsWith(`${folder}/`))
-    .sort((one, other) => other.length - one.length);
+    .sort((left, right) => right.length - left.length);
   return [...integrationTests, ...namesIn(filesByFolder[folder])];
 }
 

@@ -81,7 +81,7 @@ test("--changed selects a slow integration test by its folders", () => {
   expect(
     Object.values(slowIntegrationTests)
       .flat()
-      .filter((it) => !existsSync(it)),
+      .filter((folder) => !existsSync(folder)),
   ).toEqual([]);
 });
 

@@ -9,7 +9,7 @@ import {
 } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseDocument } from "yaml";
-import { twinNasFolder } from "../../../inventory/twin/folders";
+import { twinNasFolder } from "#inventory/twin/folders";
 import type { Fixture } from "./files";
 import { filesOf, git } from "./git";
 
@@ -44,7 +44,9 @@ export class CheckoutCopy {
     );
     symlinkSync(resolve(checkout, "node_modules"), join(folder, "node_modules"));
     const read = (name: string) => readFileSync(join(folder, "stacks", name), "utf8");
-    this.inventories = new Map(readdirSync(join(folder, "stacks")).map((it) => [it, read(it)]));
+    this.inventories = new Map(
+      readdirSync(join(folder, "stacks")).map((file) => [file, read(file)]),
+    );
   }
 
   /** Undoes the tests' edits of inventories, and makes stacks/lab.yaml that of this fixture. */

@@ -96,8 +96,8 @@ const places: Readonly<Record<string, number>> = {
 /** Virtual machines take hours, so they come last. */
 const placeOf = (name: string) => places[name] ?? (name.startsWith("kernel/") ? 1 : 0);
 
-const inOrder = (one: string, other: string) =>
-  placeOf(one) - placeOf(other) || one.localeCompare(other, "en");
+const inOrder = (left: string, right: string) =>
+  placeOf(left) - placeOf(right) || left.localeCompare(right, "en");
 
 /** By what they need, and then in the order in which they run. */
 export const suiteFiles: readonly SuiteFile[] = [

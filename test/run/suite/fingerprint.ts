@@ -1,7 +1,7 @@
 /** A file's result stays valid until the product, the lab or that test changes. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { sha256OfTexts } from "../../../lab/toolchain/hash";
+import { sha256OfTexts } from "#lab/toolchain/hash";
 import { withHelpers } from "../helpers";
 import { pathOf, type SuiteFile } from "./files";
 import { filesOf } from "./git";

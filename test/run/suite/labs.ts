@@ -1,10 +1,10 @@
-import { hostsLock } from "../../../lab/paths";
-import type { Progress } from "../../../lab/progress";
-import { withFileLock } from "../../../lab/toolchain/file-lock";
-import { isInstalled } from "../../../lab/toolchain/workstation";
-import { ensureDaemon, findDaemon, hasContainers } from "../../../lab/twin/daemon";
-import { Docker } from "../../../lab/twin/docker";
-import { CHECKOUT_LABEL, STACK_LABEL } from "../../../lab/twin/hosts";
+import { hostsLock } from "#lab/paths";
+import type { Progress } from "#lab/progress";
+import { withFileLock } from "#lab/toolchain/file-lock";
+import { isInstalled } from "#lab/toolchain/workstation";
+import { ensureDaemon, findDaemon, hasContainers } from "#lab/twin/daemon";
+import { Docker } from "#lab/twin/docker";
+import { CHECKOUT_LABEL, STACK_LABEL } from "#lab/twin/hosts";
 
 export interface LabHost {
   readonly docker: Docker;

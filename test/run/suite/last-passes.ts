@@ -27,7 +27,7 @@ export const readLastPasses = (path: string): LastPasses =>
 /** Sorted by name, so that a commit shows only the entries that have changed. */
 export function writeLastPasses(path: string, { passes, seeds }: LastPasses): void {
   const sorted = (entries: object) =>
-    Object.fromEntries(Object.entries(entries).sort(([one], [other]) => (one < other ? -1 : 1)));
+    Object.fromEntries(Object.entries(entries).sort(([left], [right]) => (left < right ? -1 : 1)));
   writeJson(path, { passes: sorted(passes), seeds: sorted(seeds) });
 }
 
@@ -72,6 +72,6 @@ export function oldestFirst(
     return age < 0 ? history.length : age;
   });
   return [...new Set(ages)]
-    .sort((one, other) => other - one)
+    .sort((left, right) => right - left)
     .map((age) => files.filter((_, index) => ages[index] === age));
 }

@@ -1,8 +1,8 @@
 import { mkdirSync, rmSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { ensureKubernetesPlugin } from "../../../lab/plugins/original";
-import { stderrProgress } from "../../../lab/progress";
-import { isLocked, withFileLock } from "../../../lab/toolchain/file-lock";
+import { ensureKubernetesPlugin } from "#lab/plugins/original";
+import { stderrProgress } from "#lab/progress";
+import { isLocked, withFileLock } from "#lab/toolchain/file-lock";
 import { testSetup } from "../setup";
 import { changedPaths, committedFiles, filesConcerned } from "./changed";
 import { filesMatching, type SuiteFile, suiteFiles } from "./files";
@@ -58,7 +58,8 @@ async function main(args: string[]): Promise<boolean> {
       ? filesConcerned(".", named, changedPaths(".", values.since))
       : named;
   const names = files.map(({ name }) => name);
-  const isWhole = !values.gate && !Object.keys(process.env).some((it) => choosingCases.test(it));
+  const isWhole =
+    !values.gate && !Object.keys(process.env).some((variable) => choosingCases.test(variable));
   const run = {
     commit: git(".", "describe", "--always", "--exclude=*", "--abbrev=8", "--dirty=+").trim(),
     gate: values.gate === true,

@@ -8,11 +8,10 @@ export type Activity = (typeof activities)[number];
 export function spentOf(timings: string): Record<Activity, number> {
   const rows = timings.split("\n").map((line) => line.split("\t"));
   const sumOf = (wanted: Activity) =>
-    rows.reduce((sum, [it, seconds]) => sum + (it === wanted ? Number(seconds) : 0), 0);
-  return Object.fromEntries(activities.map((it) => [it, Math.round(sumOf(it))])) as Record<
-    Activity,
-    number
-  >;
+    rows.reduce((sum, [activity, seconds]) => sum + (activity === wanted ? Number(seconds) : 0), 0);
+  return Object.fromEntries(
+    activities.map((activity) => [activity, Math.round(sumOf(activity))]),
+  ) as Record<Activity, number>;
 }
 
 export interface Result {
@@ -90,14 +89,21 @@ export function verdictOf(report: VitestReport): Pick<Result, "passed" | "detail
 
 export function renderTable(files: readonly string[], results: Results): string {
   const rows = [
-    ["FILE", "RESULT", "MINUTES", ...activities.map((it) => it.toUpperCase()), "COMMIT", ""],
+    [
+      "FILE",
+      "RESULT",
+      "MINUTES",
+      ...activities.map((activity) => activity.toUpperCase()),
+      "COMMIT",
+      "",
+    ],
     ...files.map((file) => {
       const result = results[file];
       if (result === undefined) return [file, "not run"];
       const { passed, seconds, spent, commit, seed } = result;
       const detail = seed === undefined ? result.detail : `${result.detail}; seed ${seed}`;
-      const minutes = [seconds, ...activities.map((it) => spent?.[it] ?? 0)].map((it) =>
-        (it / 60).toFixed(1),
+      const minutes = [seconds, ...activities.map((activity) => spent?.[activity] ?? 0)].map(
+        (seconds) => (seconds / 60).toFixed(1),
       );
       return [file, passed ? "passed" : "FAILED", ...minutes, commit, detail];
     }),
@@ -109,7 +115,8 @@ export function renderTable(files: readonly string[], results: Results): string 
       .join("  ")
       .trimEnd(),
   );
-  const count = (passed?: boolean) => files.filter((it) => results[it]?.passed === passed).length;
+  const count = (passed?: boolean) =>
+    files.filter((file) => results[file]?.passed === passed).length;
   const sum = `${count(true)} passed, ${count(false)} failed, ${count()} not run`;
   return [...lines, "", sum].join("\n");
 }

@@ -1,7 +1,7 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256 } from "../../../../provider/text";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256 } from "#provider/text";
 import { bucketConstants, copyProblem, isKey, keySettings, renderRclone } from "../../live/bucket";
 import type { BackupBucketInputs } from "./resource";
 

@@ -1,5 +1,5 @@
-import type { HostAccess } from "../../../../provider/access";
-import { kindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import { kindResource } from "#provider/resource";
 import type { BucketFolder, BucketKeys } from "../../live/bucket";
 
 /** Wrap the keys in `pulumi.secret`. */

@@ -1,9 +1,9 @@
 import { posix } from "node:path";
-import { onHost } from "../../../../provider/description";
-import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256 } from "../../../../provider/text";
-import { unmountedFaults } from "../../../volumes/live/mount-check";
+import { onHost } from "#provider/description";
+import type { Answer, Kind, Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256 } from "#provider/text";
+import { unmountedFaults } from "#components/volumes/live/mount-check";
 import {
   backupConstants,
   folderAt,

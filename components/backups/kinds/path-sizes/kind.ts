@@ -1,6 +1,6 @@
-import { shown } from "../../../../inventory/one-line";
-import type { Kind, Reader } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { shown } from "#inventory/one-line";
+import type { Kind, Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import type { DefaultPath, PathSizesInputs } from "./resource";
 
 /** The memory card of a small board has room for a few such folders. */

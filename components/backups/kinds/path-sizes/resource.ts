@@ -1,5 +1,5 @@
-import type { HostAccess } from "../../../../provider/access";
-import { kindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import { kindResource } from "#provider/resource";
 
 /** A `path` that is backed up although the inventory names no mode for it. */
 export interface DefaultPath {

@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from "node:util";
-import { projectFolder } from "../../../../inventory/project";
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { quote } from "../../../../provider/shell-file";
-import { size } from "../../../units";
+import { projectFolder } from "#inventory/project";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { quote } from "#provider/shell-file";
+import { size } from "#components/units";
 import { type Context, readContext } from "../../live/context";
 import { buildsFolder } from "../../live/places";
 import { buildOptions, renderRegistries } from "./options";

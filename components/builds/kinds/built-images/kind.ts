@@ -1,12 +1,7 @@
-import {
-  type HostParts,
-  onEachPart,
-  type OnHost,
-  readParts,
-} from "../../../../provider/host-parts";
-import type { Kind, Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/text";
-import { builtRepository } from "../../../releases/schema/build";
+import { type HostParts, onEachPart, type OnHost, readParts } from "#provider/host-parts";
+import type { Kind, Session } from "#provider/kind";
+import { rows } from "#provider/text";
+import { builtRepository } from "#components/releases/schema/build";
 import { tagsOn } from "../../live/registry";
 import { buildOn } from "./building";
 import type { BuiltImagesInputs, Tagged } from "./resource";
@@ -38,7 +33,7 @@ export const kind: Kind<BuiltImagesInputs> = {
       readParts(declared.builders, async (part) => {
         const containers = Object.keys(part.tags);
         const found = await Promise.all(
-          containers.map((one) => tagsOn(reader, part.access, `${release}/${one}`)),
+          containers.map((container) => tagsOn(reader, part.access, `${release}/${container}`)),
         );
         return only(part, (container, tag) => found[containers.indexOf(container)]!.includes(tag));
       }),

@@ -1,4 +1,4 @@
-import type { Build } from "../../../releases/schema/build";
+import type { Build } from "#components/releases/schema/build";
 
 /** A `# syntax=` line that names Docker's own frontend, from any registry, among the comments that a Dockerfile begins with. */
 const dockersSyntax =

@@ -1,6 +1,6 @@
-import type { HostParts } from "../../../../provider/host-parts";
-import { kindResource } from "../../../../provider/resource";
-import type { Build } from "../../../releases/schema/build";
+import type { HostParts } from "#provider/host-parts";
+import { kindResource } from "#provider/resource";
+import type { Build } from "#components/releases/schema/build";
 
 /** The images that a host has. */
 export interface Tagged {

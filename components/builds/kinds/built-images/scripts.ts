@@ -1,4 +1,4 @@
-import { shellScripts } from "../../../../provider/shell-file";
+import { shellScripts } from "#provider/shell-file";
 import { buildConstants } from "../../live/places";
 
 const script = shellScripts(__dirname, "kind.sh", buildConstants);

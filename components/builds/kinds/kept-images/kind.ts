@@ -1,9 +1,9 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows, wordAndRest } from "../../../../provider/text";
-import { isLeftOut } from "../../../releases/named-releases";
-import { builtRegistry } from "../../../releases/schema/build";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows, wordAndRest } from "#provider/text";
+import { isLeftOut } from "#components/releases/named-releases";
+import { builtRegistry } from "#components/releases/schema/build";
 import { buildConstants, nameInRegistry } from "../../live/places";
 import type { KeptImagesInputs } from "./resource";
 

@@ -1,6 +1,6 @@
-import { onHost } from "../../../../provider/description";
-import { guardOfNetwork } from "../../../../provider/guard/guard";
-import type { Answer, Kind, Session } from "../../../../provider/kind";
+import { onHost } from "#provider/description";
+import { guardOfNetwork } from "#provider/guard/guard";
+import type { Answer, Kind, Session } from "#provider/kind";
 import { dropsOtherPorts } from "../../firewall";
 import type { FirewallInputs } from "./resource";
 import { APPLY, file, READ, REMOVE, renderFile, unit, unitText } from "./shell";

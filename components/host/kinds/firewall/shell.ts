@@ -1,4 +1,4 @@
-import { shellScripts } from "../../../../provider/shell-file";
+import { shellScripts } from "#provider/shell-file";
 
 /** Croft's own table. */
 export const table = "inet croft";

@@ -1,7 +1,7 @@
-import { onHost } from "../../../../provider/description";
-import type { InputFault, Kind, Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows, wordAndRest } from "../../../../provider/text";
+import { onHost } from "#provider/description";
+import type { InputFault, Kind, Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows, wordAndRest } from "#provider/text";
 import { liveModules, liveParameters } from "./live";
 import type { KernelInputs } from "./resource";
 

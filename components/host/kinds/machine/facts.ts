@@ -1,5 +1,5 @@
-import type { Answer } from "../../../../provider/kind";
-import { rows, wordAndRest } from "../../../../provider/text";
+import type { Answer } from "#provider/kind";
+import { rows, wordAndRest } from "#provider/text";
 import { type Capacity, capacityFaults, memoryFaults, parseCapacity } from "../../capacity";
 import type { MachineInputs } from "./resource";
 import { type SshServer, sshServer } from "./ssh-server";

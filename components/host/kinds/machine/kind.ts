@@ -1,5 +1,5 @@
-import { onHost } from "../../../../provider/description";
-import type { InputFault, Kind, Properties, Reader, Session } from "../../../../provider/kind";
+import { onHost } from "#provider/description";
+import type { InputFault, Kind, Properties, Reader, Session } from "#provider/kind";
 import {
   machineFacts,
   type MachineFacts,
@@ -9,7 +9,7 @@ import {
 } from "./facts";
 import type { MachineInputs } from "./resource";
 import { KEEP_HOSTS_FILE, NAME, READ } from "./shell";
-import { awake, powerOf, start, stop, stopFaults } from "../../../power/stopped-host";
+import { awake, powerOf, start, stop, stopFaults } from "#components/power/stopped-host";
 import { START_AT_BOOT } from "./ssh-server";
 
 export const kind: Kind<MachineInputs> = {

@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { HostAccess } from "../../../../provider/access";
-import { kindResource } from "../../../../provider/resource";
-import type { Power } from "../../../../inventory/site";
+import type { HostAccess } from "#provider/access";
+import { kindResource } from "#provider/resource";
+import type { Power } from "#inventory/site";
 import type { Demand } from "../../capacity";
 
 export interface MachineInputs {

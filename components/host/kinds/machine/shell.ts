@@ -1,4 +1,4 @@
-import { shellScripts } from "../../../../provider/shell-file";
+import { shellScripts } from "#provider/shell-file";
 import { podLogs } from "./facts";
 
 /**

@@ -1,6 +1,6 @@
-import type { Answer } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows } from "../../../../provider/text";
+import type { Answer } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 
 const script = shellScripts(__dirname, "kind.sh");
 export const START_AT_BOOT = script("start_at_boot");

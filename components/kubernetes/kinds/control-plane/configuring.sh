@@ -13,7 +13,7 @@ successor_settled() {
   if [ -n "$(cri ps --quiet --state exited --id "$id")" ]; then
     [ "${exited:=$id}" != "$id" ]
   else
-    serves kube-apiserver && ready=yes
+    is_ready kube-apiserver && ready=yes
   fi
 }
 
@@ -27,7 +27,7 @@ replace_manifests() {
   scratch
   mkdir "$tmp/former"
   cp "$etc"/manifests/kube-*.yaml "$tmp/former/"
-  await 20 "the API server" serves kube-apiserver 2>/dev/null && was_ready=yes || was_ready=no
+  await 20 "the API server" is_ready kube-apiserver 2>/dev/null && was_ready=yes || was_ready=no
   former=$(latest_api_server) exited='' ready=no
   kubeadm_step init phase control-plane all --config $TRANSIENT_CONFIG_FILE
   rm -f $TRANSIENT_CONFIG_FILE
@@ -43,12 +43,12 @@ replace_manifests() {
 }
 
 undo_manifests() {
-  reason=$(words_of kube-apiserver)
+  reason=$(last_log_line kube-apiserver)
   progress "the API server does not start; restoring its former configuration"
   for file in "$tmp"/former/*; do put 600 "$etc/manifests/${file##*/}" <"$file"; done
   echo "the API server did not start with its new configuration, so the former one is restored, and no further node is" \
     "changed. Correct kubernetes.apiServerArgs, and run \`npx croft up\` again. Its log says: $reason" >&2
-  await_pod kube-apiserver serves
+  await_pod kube-apiserver is_ready
 }
 
 # Needs the API.

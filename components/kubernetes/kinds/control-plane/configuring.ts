@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { joinConfiguration } from "../../live/addons/addon-objects";
 import { recordAddons } from "../../live/addons/addons";
 import {

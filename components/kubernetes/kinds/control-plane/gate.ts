@@ -1,10 +1,10 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
 import { pauseFault } from "../../live/etcd/etcd";
 import { settled } from "../../live/inputs";
 import { dropLostMembers } from "../../live/etcd/lost-members";
 import { exitedOn } from "../../live/node/node-read";
-import { poll } from "../../../../provider/poll";
+import { poll } from "#provider/poll";
 import { liveControlPlane, probeControlPlane } from "./reading";
 import { rejoinEtcd } from "./rejoining";
 import type { ControlPlaneInputs } from "./resource";
@@ -72,7 +72,7 @@ export async function isOutage(
     (await session.probe(host, etcdRuns).catch(() => undefined))?.facts["runs"] !== undefined;
   const [own, ...others] = await Promise.all([access, ...peers].map(runs));
   const quorum = Math.floor((others.length + 1) / 2) + 1;
-  return own === true && others.filter((one) => one).length + 1 < quorum;
+  return own === true && others.filter((isHealthy) => isHealthy).length + 1 < quorum;
 }
 
 /**

@@ -107,7 +107,7 @@ renew_etcd_certificates() {
     kubeadm_step certs renew "etcd-$name" --config "$own/kubeadm.yaml"
   done
   # A member that was locked out needs a moment to reconnect. Without a quorum, it stays unhealthy for now.
-  if runs etcd; then await 15 etcd serves etcd 2>/dev/null || :; fi
+  if is_running etcd; then await 15 etcd is_ready etcd 2>/dev/null || :; fi
 }
 
 # kubeadm's procedure for expired certificates: renews all of them with the CAs on this host, then restarts

@@ -1,4 +1,4 @@
-import type { Kind, Session } from "../../../../provider/kind";
+import type { Kind, Session } from "#provider/kind";
 import { fullNodeWarnings } from "../../live/node/memory";
 import { nodeOnChange, settled } from "../../live/inputs";
 import { joinCluster, joinFaults } from "../../live/membership/joining";
@@ -15,7 +15,7 @@ import {
 import { settleNode } from "../../live/membership/settling";
 import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
 import { linkBinaries, upgradeControlPlane, upgradeRefusals } from "../../live/upgrade/upgrading";
-import { Slots } from "../../../../provider/ssh/slots";
+import { Slots } from "#provider/ssh/slots";
 import { gate, mayPause, gateAfterRepair } from "./gate";
 import { liveControlPlane, postponedRenewal, probeControlPlane, serverOf } from "./reading";
 import { encryptionFaults, replaceManifests, uploadConfiguration } from "./configuring";

@@ -1,7 +1,7 @@
-import { apiPort } from "../../../../inventory/api-port";
-import type { Answer, Reader } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256, bracketed } from "../../../../provider/text";
+import { apiPort } from "#inventory/api-port";
+import type { Answer, Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256, bracketed } from "#provider/text";
 import { parseMembers } from "../../live/etcd/etcd";
 import {
   certificateStatus,

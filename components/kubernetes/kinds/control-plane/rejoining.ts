@@ -1,6 +1,6 @@
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { bracketed } from "../../../../provider/text";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { bracketed } from "#provider/text";
 import { departureFault } from "../../live/etcd/etcd";
 import { joinFile, joinFiles, joinLines, withToken } from "../../live/membership/joining";
 import { etcdMembers } from "../../live/membership/leaving";

@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { dueCertificates } from "../../live/node/certificates";
 import { transientConfigFile, transientConfigLines } from "../../live/node/files";
 import { staticPods } from "../../live/node/node-files";

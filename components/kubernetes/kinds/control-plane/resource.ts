@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
 import type { Authorities } from "../../live/node/files";
 import { type NodeInputs, settledControlPlane } from "../../live/inputs";
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 
 export interface ControlPlaneInputs extends NodeInputs {
   /** kubeadm's configuration, from which the certificate and the static pods are generated. */

@@ -1,6 +1,6 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
 import { allEncrypted } from "../../live/inputs";
 import { readyControlPlane } from "../../live/membership/members";
 import { nodeConstants } from "../../live/shell";

@@ -51,7 +51,7 @@ strays() {
 reset_containerd() {
   progress "containerd has lost its data: restarting all containers of this host"
   own_server
-  come_back=$(state etcd)
+  come_back=$(condition_of etcd)
   # Checks "enabled" and not "active": without containerd, the kubelet may just have exited.
   if systemctl -q is-enabled kubelet.service 2>/dev/null; then kubelet=yes; fi
   systemctl stop kubelet.service

@@ -1,7 +1,7 @@
-import { onHost } from "../../../../provider/description";
-import type { Answer, InputFault, Kind, Live, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows } from "../../../../provider/text";
+import { onHost } from "#provider/description";
+import type { Answer, InputFault, Kind, Live, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { nodeConstants } from "../../live/shell";
 import { Turns } from "../../live/upgrade/turns";
 import type { ImagesInputs } from "./resource";

@@ -1,5 +1,5 @@
 import { parse, stringify } from "yaml";
-import { isMapping } from "../../../../inventory/is-mapping";
+import { isMapping } from "#inventory/is-mapping";
 import type { Metadata } from "../../live/api/types";
 import { contractNodePeers, expandNodePeers } from "../../node-peers";
 

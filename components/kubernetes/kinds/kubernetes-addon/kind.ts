@@ -1,10 +1,10 @@
 import { parse } from "yaml";
-import type { HostAccess } from "../../../../provider/access";
-import type { Answer, Kind, Live, Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
-import { RemoteError } from "../../../../provider/ssh/errors";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Kind, Live, Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
+import { RemoteError } from "#provider/ssh/errors";
 import { fieldsOf } from "../../live/api/fields";
 import { readyControlPlane, controlPlaneStatuses } from "../../live/membership/members";
 import { outlivedPods, restartOutlived } from "../../live/pods/outlived";
@@ -114,7 +114,7 @@ export function staleReaders(
     const isStale =
       kind &&
       !differs(key) &&
-      keys.some((one) => one.startsWith(`ConfigMap ${namespace}/`) && differs(one));
+      keys.some((key) => key.startsWith(`ConfigMap ${namespace}/`) && differs(key));
     return isStale ? `${namespace} ${kind}/${name}` : [];
   });
 }

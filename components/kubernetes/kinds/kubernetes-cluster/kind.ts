@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
-import { replaceCommand } from "../../../../inventory/suggest";
-import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256 } from "../../../../provider/text";
+import { replaceCommand } from "#inventory/suggest";
+import type { Answer, Kind, Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256 } from "#provider/text";
 import {
   addonsStatus,
   canReadAddons,

@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
+import type { HostAccess } from "#provider/access";
 import type { Authorities } from "../../live/node/files";
 import { settledCluster } from "../../live/inputs";
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 
 /** A host the cluster may be initialised on. */
 export interface Candidate {

@@ -1,4 +1,4 @@
-import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
+import type { Answer, Kind, Reader, Session } from "#provider/kind";
 import { nodeOnChange } from "../../live/inputs";
 import { fullNodeWarnings } from "../../live/node/memory";
 import { joinCluster, joinFaults } from "../../live/membership/joining";

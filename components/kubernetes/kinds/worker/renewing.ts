@@ -1,5 +1,5 @@
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { fileLines } from "../../live/node/files";
 import type { NodeInputs } from "../../live/inputs";
 import { withToken } from "../../live/membership/joining";

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
 import { type NodeInputs, settled } from "../../live/inputs";
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 
 export type WorkerInputs = NodeInputs;
 

@@ -1,4 +1,4 @@
-import { isMapping } from "../../../../inventory/is-mapping";
+import { isMapping } from "#inventory/is-mapping";
 import {
   type Dns,
   dnsDeployment,

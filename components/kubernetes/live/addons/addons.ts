@@ -1,8 +1,8 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Answer, Reader, Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Reader, Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
 import {
   corefileMap,
   dnsIn,
@@ -95,7 +95,9 @@ export async function restoreAddons(
   }
   const { missing, unknown } = await restoreEdited(session, members, fetched.found, dns);
   const faulty = parts
-    .filter((part) => part.objects.some((it) => missing.includes(it) || unknown.includes(it)))
+    .filter((part) =>
+      part.objects.some((object) => missing.includes(object) || unknown.includes(object)),
+    )
     .map(({ phase }) => phase);
   if (faulty.length > 0) {
     const through = await readyControlPlane(session, members);
@@ -195,7 +197,7 @@ async function fetchAddons(reader: Reader, members: readonly HostAccess[]): Prom
       (await reader.probe(access, read).catch(() => undefined))?.facts ?? {},
     (facts) => facts["found"] !== undefined,
   );
-  const found = results.map((facts) => facts["found"]).find((one) => one !== undefined);
+  const found = results.map((facts) => facts["found"]).find((fact) => fact !== undefined);
   const forbidden =
     found === undefined && results.some((facts) => facts["forbidden"] !== undefined);
   return { found, forbidden };

@@ -1,5 +1,5 @@
-import { isMapping } from "../../../../inventory/is-mapping";
-import { propertyPath, sameValue } from "../../../../provider/grpc/detailed-diff";
+import { isMapping } from "#inventory/is-mapping";
+import { propertyPath, sameValue } from "#provider/grpc/detailed-diff";
 import { type Fields, without } from "../api/fields";
 
 /**
@@ -48,9 +48,9 @@ function compare(path: string, old: unknown, now: unknown, report: Report): void
 
 /** If the common items of two lists are in a different order, the lists differ as a whole. */
 function comparable(old: readonly unknown[], now: readonly unknown[]): boolean {
-  const shared = (one: readonly unknown[], other: readonly unknown[]) => {
-    const names = new Set(named(other).keys());
-    return [...named(one).keys()].filter((name) => names.has(name)).join("\n");
+  const shared = (left: readonly unknown[], right: readonly unknown[]) => {
+    const names = new Set(named(right).keys());
+    return [...named(left).keys()].filter((name) => names.has(name)).join("\n");
   };
   return shared(old, now) === shared(now, old);
 }
@@ -81,9 +81,9 @@ function brief(value: unknown, from = 0): string {
 }
 
 /** Index at which a long text begins to differ from another, less a few characters for context; 0 for short texts. */
-function firstDifference(one: string, other: string): number {
-  if (Math.max(one.length, other.length) <= maxLength) return 0;
+function firstDifference(left: string, right: string): number {
+  if (Math.max(left.length, right.length) <= maxLength) return 0;
   let same = 0;
-  while (same < one.length && one[same] === other[same]) same += 1;
+  while (same < left.length && left[same] === right[same]) same += 1;
   return Math.max(0, same - maxLength / 4);
 }

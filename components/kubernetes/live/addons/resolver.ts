@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { recordAddons } from "./addons";
 import { nodeConstants } from "../shell";
 

@@ -1,6 +1,6 @@
 import { Agent as HttpAgent } from "node:http";
 import { Agent as HttpsAgent, type AgentOptions, type RequestOptions } from "node:https";
-import { Slots } from "../../../../provider/ssh/slots";
+import { Slots } from "#provider/ssh/slots";
 import { type Answer, exchange } from "./exchange";
 
 /** A preview reads hundreds of objects at once. Each further connection costs both ends a TLS handshake. */

@@ -1,4 +1,4 @@
-import { isMapping } from "../../../../inventory/is-mapping";
+import { isMapping } from "#inventory/is-mapping";
 
 /** An object, or a mapping inside it. */
 export type Fields = Readonly<Record<string, unknown>>;

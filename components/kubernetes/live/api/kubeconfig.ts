@@ -45,7 +45,7 @@ export function activeCluster(text: string, choice: Choice = {}): ActiveCluster 
   const { config } = last;
   const find = (list: string, kind: string, name: unknown): Entry => {
     const entries = (config[list] ?? []) as readonly Entry[];
-    const entry = entries.find((one) => one["name"] === name)?.[kind];
+    const entry = entries.find((entry) => entry["name"] === name)?.[kind];
     if (entry === undefined) throw new Error(`the kubeconfig has no ${kind} "${String(name)}"`);
     return entry as Entry;
   };

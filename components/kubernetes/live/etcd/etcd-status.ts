@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
 import { type EtcdMember, parseMembers } from "./etcd";
 import { settledCluster } from "../inputs";
 import { removeMembers } from "./lost-members";

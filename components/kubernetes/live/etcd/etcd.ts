@@ -1,4 +1,4 @@
-import { rows } from "../../../../provider/text";
+import { rows } from "#provider/text";
 
 /** One member of the cluster's etcd, as seen by a healthy control plane. */
 export interface EtcdMember {

@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import type { EtcdMember } from "./etcd";
 import type { NodeInputs } from "../inputs";
 import { etcdMembers } from "../membership/leaving";

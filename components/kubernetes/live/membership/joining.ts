@@ -1,9 +1,9 @@
 import { stringify } from "yaml";
-import { apiPort } from "../../../../inventory/api-port";
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader, Script, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256, bracketed } from "../../../../provider/text";
+import { apiPort } from "#inventory/api-port";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Script, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256, bracketed } from "#provider/text";
 import { type Authorities, fileLines, kubeadmFile, sentAuthorities } from "../node/files";
 import { foreignMember, type NodeInputs } from "../inputs";
 import { renderBootstrap } from "../node/kubeconfig-files";

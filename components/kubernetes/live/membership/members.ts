@@ -1,8 +1,8 @@
-import { replaceCommand } from "../../../../inventory/suggest";
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader, Session, Answer } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { shellScripts } from "../../../../provider/shell-file";
+import { replaceCommand } from "#inventory/suggest";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Session, Answer } from "#provider/kind";
+import { poll } from "#provider/poll";
+import { shellScripts } from "#provider/shell-file";
 import { nodeConstants } from "../shell";
 
 /** What one control plane host reports about itself. */

@@ -1,5 +1,5 @@
 import ipaddr from "ipaddr.js";
-import { rows, wordAndRest } from "../../../../provider/text";
+import { rows, wordAndRest } from "#provider/text";
 import { type Fields, fieldsOf } from "../api/fields";
 
 /**

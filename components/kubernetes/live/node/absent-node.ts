@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers, SilentError } from "../../../../provider/silence";
+import type { HostAccess } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers, SilentError } from "#provider/silence";
 import { nodeConstants } from "../shell";
 import { type NodeFacts, parseNode } from "./node-object";
 
@@ -21,7 +21,7 @@ export async function readAbsentNode(
     (access) => reader.probe(access, { text: READ, vars: { node } }).catch(() => undefined),
     (answer) => answer?.code === 0,
   );
-  const answer = results.find((one) => one?.code === 0);
+  const answer = results.find((answer) => answer?.code === 0);
   if (answer === undefined) throw new SilentError(`reading the taints of ${node}: no API answers`);
   return answer.facts["node"] ? parseNode(answer.facts["node"]) : undefined;
 }

@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { readyControlPlane } from "../membership/members";
 import { stopScriptSeconds } from "../pods/stopping";
 import { nodeConstants } from "../shell";

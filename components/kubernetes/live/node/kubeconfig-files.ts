@@ -1,4 +1,4 @@
-import type { Answer } from "../../../../provider/kind";
+import type { Answer } from "#provider/kind";
 import { kubeletCertificate } from "./certificates";
 import { type Fields, fieldsOf, without } from "../api/fields";
 import { type NodeInputs, settled } from "../inputs";

@@ -1,5 +1,5 @@
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import type { NodeInputs } from "../inputs";
 import { nodeConstants } from "../shell";
 

@@ -64,7 +64,7 @@ kubelet_unit() {
 
 # Fact `kubelet`: "enabled, active", or what systemd reports instead. A crash-looping kubelet is active now and then, so
 # after an automatic restart it must first stay up for a while. `$ended` is then a sentence with its last log lines. Fact
-# `hopeless`: it has exited several times.
+# `permanent_failure`: it has exited several times.
 read_kubelet_service() {
   SubState='' MainPID=0 NRestarts=0 ExecMainStartTimestampMonotonic=0 ended=
   eval "$(systemctl show -p SubState,MainPID,NRestarts,ExecMainStartTimestampMonotonic kubelet.service)"
@@ -80,7 +80,7 @@ read_kubelet_service() {
   esac
   case $SubState in
     # After this many exits in a row, waiting for it is pointless.
-    auto-restart* | failed) [ "$NRestarts" -lt 3 ] || fact hopeless yes ;;
+    auto-restart* | failed) [ "$NRestarts" -lt 3 ] || fact permanent_failure yes ;;
   esac
 }
 

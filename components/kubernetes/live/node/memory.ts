@@ -1,5 +1,5 @@
-import type { Reader } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { evictionMiB } from "../../reserved-memory";
 import type { NodeInputs } from "../inputs";
 import { nodeConstants } from "../shell";
@@ -16,7 +16,9 @@ export async function fullNodeWarnings(
   const { facts } = await reader.probe(access, { text: READ, vars: { node, server: endpoint } });
   const requests = facts["requests"]?.match(/\S+/g);
   if (!requests) return [];
-  const requested = Math.ceil(requests.reduce((sum, one) => sum + bytesOf(one), 0) / 2 ** 20);
+  const requested = Math.ceil(
+    requests.reduce((sum, request) => sum + bytesOf(request), 0) / 2 ** 20,
+  );
   const allocatable = Math.floor(Number(facts["total_kib"]) / 1024) - reservedMiB - evictionMiB;
   if (requested <= allocatable) return [];
   return [

@@ -1,5 +1,5 @@
-import type { Answer } from "../../../../provider/kind";
-import { rows } from "../../../../provider/text";
+import type { Answer } from "#provider/kind";
+import { rows } from "#provider/text";
 import { cniFile } from "../network/cni";
 import { settled } from "../inputs";
 import { kubeconfigs } from "./kubeconfig-files";

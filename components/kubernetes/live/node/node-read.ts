@@ -1,6 +1,6 @@
-import type { Answer, Properties } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256 } from "../../../../provider/text";
+import type { Answer, Properties } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256 } from "#provider/text";
 import {
   certificateExpiries,
   type CertificateExpiry,
@@ -169,7 +169,7 @@ export function nodeWarnings(node: string, { facts }: Answer): string[] {
  */
 export function exitedOn(node: string, answer: Answer): string | undefined {
   const [description] = nodeWarnings(node, answer);
-  if (answer.facts["hopeless"]) throw new Error(description);
+  if (answer.facts["permanent_failure"]) throw new Error(description);
   return answer.facts["ended"] || undefined;
 }
 

@@ -1,7 +1,7 @@
-import type { Answer, Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256 } from "../../../../provider/text";
+import type { Answer, Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import { shellScripts } from "#provider/shell-file";
+import { sha256 } from "#provider/text";
 import { flannelSubnets } from "../network/cni";
 import type { NodeInputs } from "../inputs";
 import { kubeletConf, renderKubeletConf } from "./kubeconfig-files";

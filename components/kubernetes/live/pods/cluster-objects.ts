@@ -1,6 +1,6 @@
-import type { Script } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows } from "../../../../provider/text";
+import type { Script } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { nodeConstants } from "../shell";
 import { isReady, isUnready, type Pod } from "./pod";
 
@@ -60,7 +60,9 @@ export function parseClusterObjects(fact: string): ClusterObject[] {
 /** The pods that should be ready and are not. Those of a node that is not ready are left out, since the node is the problem. */
 export function unreadyAmong(objects: readonly ClusterObject[]): ClusterObject[] {
   const lost = objects
-    .filter((one) => one.kind === "Node" && !isReady(one))
+    .filter((object) => object.kind === "Node" && !isReady(object))
     .map(({ metadata }) => metadata.name);
-  return objects.filter((one) => one.kind === "Pod" && isUnready(one) && !lost.includes(one.node));
+  return objects.filter(
+    (object) => object.kind === "Pod" && isUnready(object) && !lost.includes(object.node),
+  );
 }

@@ -15,8 +15,8 @@ cri() { crictl --config /dev/null --runtime-endpoint unix:///run/containerd/cont
 # `running NAME`: prints the IDs of the running containers of that name.
 running() { cri ps --quiet --name "^$1$"; }
 
-# `words_of NAME`: prints that line of the log of the latest container of this name.
-words_of() {
+# `last_log_line NAME`: prints that line of the log of the latest container of this name.
+last_log_line() {
   latest=$(cri ps --all --quiet --latest --name "^$1$" || :)
   [ -z "$latest" ] || cri logs --tail 60 "$latest" 2>&1 | last_error
 }

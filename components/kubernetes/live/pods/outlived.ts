@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows, words } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows, words } from "#provider/text";
 import { readyControlPlane } from "../membership/members";
 import { factsOfPods } from "./pods";
 import { nodeConstants } from "../shell";

@@ -30,7 +30,9 @@ export const containersOf = ({ status }: Pod): ContainerStatus[] => [
 ];
 
 export const isReady = ({ status }: Pod) =>
-  status?.conditions?.some((one) => one.type === "Ready" && one.status === "True") === true;
+  status?.conditions?.some(
+    (condition) => condition.type === "Ready" && condition.status === "True",
+  ) === true;
 
 /** Why a pod is not ready: "web is waiting, ErrImagePull: not found". It never includes a container's output. */
 export function troubleOf(pod: Pod): string {

@@ -1,8 +1,8 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Answer, Reader, Script } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
-import { rows } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Reader, Script } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
+import { rows } from "#provider/text";
 import { provisionerName } from "../../provisioner-name";
 import { nodeConstants } from "../shell";
 import {
@@ -65,7 +65,7 @@ export async function unreadyPods(
   if (answer === undefined) return [];
   const failing = unreadyAmong(parseClusterObjects(answer.facts["objects"]!))
     .filter((pod) => isFailing(pod, new Date()))
-    .sort((one, other) => (nameOf(one) < nameOf(other) ? -1 : 1));
+    .sort((left, right) => (nameOf(left) < nameOf(right) ? -1 : 1));
   if (failing.length === 0) return [];
   const listed = failing.slice(0, maxListedPods);
   const vars = { pods: listed.map(nameOf).join("\n") };

@@ -1,10 +1,10 @@
 /** The rule that Croft replaces no pod that has data outside its volumes. unkept.py says what counts as data. */
-import type { Site } from "../../../../inventory/site";
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader, Script } from "../../../../provider/kind";
-import { quote, shellFile } from "../../../../provider/shell-file";
-import { RemoteError } from "../../../../provider/ssh/errors";
-import { rows } from "../../../../provider/text";
+import type { Site } from "#inventory/site";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Script } from "#provider/kind";
+import { quote, shellFile } from "#provider/shell-file";
+import { RemoteError } from "#provider/ssh/errors";
+import { rows } from "#provider/text";
 
 /** A container with data that go with its pod. */
 export interface UnkeptData {

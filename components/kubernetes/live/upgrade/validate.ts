@@ -1,4 +1,4 @@
-import { ownEtcd } from "../../../../artifacts/versions";
+import { ownEtcd } from "#artifacts/versions";
 
 /**
  * How many minor versions a node may move at once. A control plane one, since kubeadm upgrades a cluster through each of

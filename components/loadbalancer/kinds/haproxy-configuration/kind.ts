@@ -1,6 +1,6 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { READ, balancerFacts } from "../../live/facts";
 import { observeConfiguration } from "./observe";
 import type { HaproxyConfigurationInputs } from "./resource";
@@ -16,7 +16,7 @@ async function apply(
   found: readonly string[],
 ): Promise<void> {
   // Servers without a file disappear with the old process.
-  const strangers = found.filter((it) => it.startsWith("/")).join("\n");
+  const strangers = found.filter((path) => path.startsWith("/")).join("\n");
   await session.run(access, { text: APPLY, vars: { text, mode, strangers } });
 }
 

@@ -1,5 +1,5 @@
-import { isUntouched } from "../../../../provider/noted-files";
-import { bracketed } from "../../../../provider/text";
+import { isUntouched } from "#provider/noted-files";
+import { bracketed } from "#provider/text";
 import { serversFolder, type BalancerFacts, linesIn, type ServerLine } from "../../live/facts";
 import type { HaproxyConfigurationInputs } from "./resource";
 
@@ -50,7 +50,10 @@ function observeServers(
     serverFiles: Object.fromEntries(known),
     strangers: [
       ...files.filter((file) => !known.includes(file)).map(([path]) => path),
-      ...live.map((it) => `${it.backend}/${it.server} ${bracketed(it.address)}:${it.port}`),
+      ...live.map(
+        (server) =>
+          `${server.backend}/${server.server} ${bracketed(server.address)}:${server.port}`,
+      ),
     ].sort(),
   };
 }

@@ -1,6 +1,6 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { READ, balancerFacts } from "../../live/facts";
 import { observeServer, renderTarget } from "./observe";
 import type { HaproxyServerInputs } from "./resource";

@@ -1,4 +1,4 @@
-import { bracketed } from "../../../../provider/text";
+import { bracketed } from "#provider/text";
 import { type BalancerFacts, type ServerLine, serversIn } from "../../live/facts";
 import type { HaproxyServerInputs } from "./resource";
 

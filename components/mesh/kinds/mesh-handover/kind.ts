@@ -1,8 +1,8 @@
-import type { Kind, Reader } from "../../../../provider/kind";
+import type { Kind, Reader } from "#provider/kind";
 import { meshInterfaces, tincNetwork, tincNode } from "../../live/names";
 import { tincFacts } from "../../live/tinc-facts";
 import { sessionSeconds, wireguardFacts } from "../../live/wireguard-facts";
-import { OfflineError } from "../../../../provider/ssh/errors";
+import { OfflineError } from "#provider/ssh/errors";
 import type { MeshHandoverInputs, MeshMemberAccess } from "./resource";
 
 export const kind: Kind<MeshHandoverInputs> = {
@@ -79,7 +79,9 @@ async function reachedFrom(
     }
     const { live = [], now } = await wireguardFacts(reader, access, meshInterfaces.wireguard);
     return (_peer, { route }) =>
-      live.some((it) => it.allowedIps.includes(route) && now - it.handshake <= sessionSeconds);
+      live.some(
+        (peer) => peer.allowedIps.includes(route) && now - peer.handshake <= sessionSeconds,
+      );
   } catch (error) {
     if (error instanceof OfflineError) return () => false;
     throw error;

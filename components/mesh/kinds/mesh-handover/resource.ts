@@ -1,5 +1,5 @@
-import type { HostAccess } from "../../../../provider/access";
-import { kindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import { kindResource } from "#provider/resource";
 
 export interface MeshHandoverInputs {
   /** Carriers of the mesh, "wireguard", "tinc" or both, the preferred one first. */

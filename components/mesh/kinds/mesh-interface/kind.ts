@@ -1,7 +1,7 @@
-import { onHost } from "../../../../provider/description";
-import { guardOfNetwork } from "../../../../provider/guard/guard";
-import type { Kind, Script, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { onHost } from "#provider/description";
+import { guardOfNetwork } from "#provider/guard/guard";
+import type { Kind, Script, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { fixedAddressFaults } from "../../live/fixed-address";
 import { setupUnit } from "../../live/names";
 import { observeInterface } from "./observe";
@@ -62,7 +62,7 @@ export const kind: Kind<MeshInterfaceInputs> = {
   async delete(session, { access, interface: name }) {
     const script = { text: REMOVE, vars: { interface: name, setup: setupUnit(name) } };
     const setup = [setupUnit(name), `${unitOf(name)}.wants`].map(
-      (it) => `/etc/systemd/system/${it}`,
+      (entry) => `/etc/systemd/system/${entry}`,
     );
     const guard = guardOfNetwork(unitOf(name), `/etc/wireguard/${name}.d`, ...setup);
     await session.run(access, script, { guard });

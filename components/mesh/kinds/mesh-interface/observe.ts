@@ -1,6 +1,6 @@
-import type { Answer } from "../../../../provider/kind";
-import { isUntouched, type NotedFiles, parseStamps } from "../../../../provider/noted-files";
-import { rows, wordAndRest, words } from "../../../../provider/text";
+import type { Answer } from "#provider/kind";
+import { isUntouched, type NotedFiles, parseStamps } from "#provider/noted-files";
+import { rows, wordAndRest, words } from "#provider/text";
 import type { MeshInterfaceInputs } from "./resource";
 
 /** The interface as its host has it; undefined if it is neither up nor enabled at boot. */
@@ -15,7 +15,7 @@ export function observeInterface(
   const live = rows(facts["live"]);
   const known = knownKeys(declared, files, up ? live.map(keyOf) : undefined);
   const peerFiles: NotedFiles = Object.fromEntries(
-    files.filter(isKnown(known)).map((it) => [it.path, it.changed]),
+    files.filter(isKnown(known)).map((peer) => [peer.path, peer.changed]),
   );
   const folder = `/etc/wireguard/${declared.interface}.d`;
   const found = {

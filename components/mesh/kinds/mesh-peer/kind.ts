@@ -1,6 +1,6 @@
-import { differing, onEachPart, type OnHost, readParts } from "../../../../provider/host-parts";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { differing, onEachPart, type OnHost, readParts } from "#provider/host-parts";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { wireguardFacts } from "../../live/wireguard-facts";
 import { type PeerSettings, renderPeerFile } from "../../live/wireguard-peer-file";
 import { observePeer } from "./observe";

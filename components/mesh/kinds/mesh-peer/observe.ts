@@ -1,6 +1,6 @@
 import { isIP } from "node:net";
 import { type InterfaceFacts, type LivePeer, sessionSeconds } from "../../live/wireguard-facts";
-import type { OnHost } from "../../../../provider/host-parts";
+import type { OnHost } from "#provider/host-parts";
 import { keysIn, type PeerSettings, parsePeerFile } from "../../live/wireguard-peer-file";
 
 /**

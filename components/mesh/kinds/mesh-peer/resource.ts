@@ -1,7 +1,7 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { HostParts, OnHost } from "../../../../provider/host-parts";
+import type { HostParts, OnHost } from "#provider/host-parts";
 import type { PeerSettings } from "../../live/wireguard-peer-file";
-import { type InputsOf, KindResource } from "../../../../provider/resource";
+import { type InputsOf, KindResource } from "#provider/resource";
 
 export interface MeshPeerInputs {
   /** WireGuard interface, the same on every host: "wg0". */

@@ -1,6 +1,6 @@
-import { onHost } from "../../../../provider/description";
-import type { InputFault, Kind, Script, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { onHost } from "#provider/description";
+import type { InputFault, Kind, Script, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { meshInterfaces, tincNode } from "../../live/names";
 import { sessionSeconds } from "../../live/wireguard-facts";
 import { routedServices, observeRoutes, parseAddress } from "./observe";

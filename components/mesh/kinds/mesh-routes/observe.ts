@@ -1,4 +1,4 @@
-import type { Answer } from "../../../../provider/kind";
+import type { Answer } from "#provider/kind";
 import { meshInterfaces } from "../../live/names";
 import type { MeshRoutesInputs } from "./resource";
 import { rulesInto } from "./rules";

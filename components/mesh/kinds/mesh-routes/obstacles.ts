@@ -1,6 +1,6 @@
-import { apiPort } from "../../../../inventory/api-port";
-import type { Answer } from "../../../../provider/kind";
-import { words } from "../../../../provider/text";
+import { apiPort } from "#inventory/api-port";
+import type { Answer } from "#provider/kind";
+import { words } from "#provider/text";
 import { meshInterfaces } from "../../live/names";
 
 const name = meshInterfaces.wireguard;

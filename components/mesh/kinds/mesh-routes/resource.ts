@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { HostAccess } from "../../../../provider/access";
-import { type InputsOf, KindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import { type InputsOf, KindResource } from "#provider/resource";
 
 export interface MeshRoutesInputs {
   readonly access: HostAccess;

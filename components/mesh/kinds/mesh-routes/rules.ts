@@ -1,4 +1,4 @@
-import { contains, type Network, overlap, parseNetwork } from "../../../../inventory/network";
+import { contains, type Network, overlap, parseNetwork } from "#inventory/network";
 
 /** A policy rule (`ip rule`), which may bypass the routes. */
 export interface Rule {

@@ -1,7 +1,7 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256 } from "../../../../provider/text";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256 } from "#provider/text";
 import { fixedAddressFaults } from "../../live/fixed-address";
 import { tincFacts, packed } from "../../live/tinc-facts";
 import { observeNode, readOnce } from "./observe";

@@ -1,4 +1,4 @@
-import { isUntouched } from "../../../../provider/noted-files";
+import { isUntouched } from "#provider/noted-files";
 import { type TincFacts, peerPaths } from "../../live/tinc-facts";
 import type { TincNodeInputs } from "./resource";
 

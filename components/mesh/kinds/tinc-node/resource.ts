@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { NotedFiles } from "../../../../provider/noted-files";
-import { kindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import type { NotedFiles } from "#provider/noted-files";
+import { kindResource } from "#provider/resource";
 import type { TincFiles } from "../../live/tinc-facts";
 
 export interface TincNodeInputs {

@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import { differing, onEachPart, readParts } from "../../../../provider/host-parts";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { HostAccess } from "#provider/access";
+import { differing, onEachPart, readParts } from "#provider/host-parts";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { tincFacts, packed, peerPaths, type TincFiles } from "../../live/tinc-facts";
 import type { TincPeerInputs } from "./resource";
 

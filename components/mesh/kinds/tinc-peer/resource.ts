@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { HostParts, OnHost } from "../../../../provider/host-parts";
-import { type InputsOf, KindResource } from "../../../../provider/resource";
+import type { HostParts, OnHost } from "#provider/host-parts";
+import { type InputsOf, KindResource } from "#provider/resource";
 import type { TincFiles } from "../../live/tinc-facts";
 
 export interface TincPeerInputs {

@@ -1,8 +1,8 @@
-import { onHost } from "../../../../provider/description";
-import { readFiles } from "../../../../provider/files/read";
-import { removeFile, writeFile } from "../../../../provider/files/write";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { onHost } from "#provider/description";
+import { readFiles } from "#provider/files/read";
+import { removeFile, writeFile } from "#provider/files/write";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import type { AlertRulesInputs } from "./resource";
 
 const CHECK = shellScripts(__dirname, "kind.sh")("check_rules");

@@ -1,8 +1,8 @@
 /** Which open connections the policies would not allow again. */
-import { contains, parseAddress, parseNetwork } from "../../../../inventory/network";
-import { traefik } from "../../../kubernetes/ingress-class";
-import { chartLabel } from "../../../releases/charts/post-render";
-import { podLabel, releaseLabel } from "../../../releases/containers/containers";
+import { contains, parseAddress, parseNetwork } from "#inventory/network";
+import { traefik } from "#components/kubernetes/ingress-class";
+import { chartLabel } from "#components/releases/charts/post-render";
+import { podLabel, releaseLabel } from "#components/releases/containers/containers";
 import type { PolicyPlan } from "../../plan";
 import type { ConnectionsInputs } from "./resource";
 

@@ -1,7 +1,7 @@
-import type { Kind, Reader } from "../../../../provider/kind";
-import { quote, shellFile } from "../../../../provider/shell-file";
-import { RemoteError } from "../../../../provider/ssh/errors";
-import { rows } from "../../../../provider/text";
+import type { Kind, Reader } from "#provider/kind";
+import { quote, shellFile } from "#provider/shell-file";
+import { RemoteError } from "#provider/ssh/errors";
+import { rows } from "#provider/text";
 import { type CutOff, cutOffs, type PodConnections } from "./cut-offs";
 import type { ConnectionsInputs } from "./resource";
 

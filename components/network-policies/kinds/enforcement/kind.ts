@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import { onHost } from "../../../../provider/description";
-import type { Kind, Reader, Session } from "../../../../provider/kind";
-import { rows } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import { onHost } from "#provider/description";
+import type { Kind, Reader, Session } from "#provider/kind";
+import { rows } from "#provider/text";
 import { AWAIT, describeUnable, READ, timeoutSeconds } from "../../live/enforcement";
 import type { EnforcementInputs } from "./resource";
 

@@ -1,6 +1,6 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import type { NasExportInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", {});

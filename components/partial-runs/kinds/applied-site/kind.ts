@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import type { Inspection, Kind } from "../../../../provider/kind";
-import { withApi } from "../../../releases/live/with-api";
+import type { Inspection, Kind } from "#provider/kind";
+import { withApi } from "#components/releases/live/with-api";
 import type { AppliedSiteInputs } from "./resource";
 
 export const kind: Kind<AppliedSiteInputs> = {

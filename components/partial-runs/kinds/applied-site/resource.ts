@@ -1,4 +1,4 @@
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { Fingerprints } from "../../fingerprints";
 
 export interface AppliedSiteInputs extends Fingerprints {

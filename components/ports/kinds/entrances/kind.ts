@@ -1,11 +1,11 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Answer, Kind, Reader, Session } from "../../../../provider/kind";
-import { pollUntil } from "../../../../provider/poll";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers, SilentError } from "../../../../provider/silence";
-import { rows } from "../../../../provider/text";
-import { readyControlPlane } from "../../../kubernetes/live/membership/members";
-import { nodeConstants } from "../../../kubernetes/live/shell";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Kind, Reader, Session } from "#provider/kind";
+import { pollUntil } from "#provider/poll";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers, SilentError } from "#provider/silence";
+import { rows } from "#provider/text";
+import { readyControlPlane } from "#components/kubernetes/live/membership/members";
+import { nodeConstants } from "#components/kubernetes/live/shell";
 import { closingsOf, openingsOf } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 import {
@@ -97,7 +97,7 @@ async function observe(
   reader: Reader,
   { members, namespace, entrances }: EntrancesInputs,
 ): Promise<{ live: Service[]; placed: string[] }> {
-  const placement = Object.values(entrances).some((it) => "away" in it) ? "yes" : "";
+  const placement = Object.values(entrances).some((service) => "away" in service) ? "yes" : "";
   const results = await firstThenOthers(
     members,
     async (access): Promise<Answer["facts"]> =>
@@ -169,7 +169,7 @@ async function addressConflicts(
   through: HostAccess,
   { release, entrances }: EntrancesInputs,
 ): Promise<string[]> {
-  const address = Object.values(entrances).find((it) => "address" in it)?.address;
+  const address = Object.values(entrances).find((service) => "address" in service)?.address;
   if (address === undefined) return [];
   const { facts } = await reader.probe(through, { text: LIST_OTHERS, vars: { release } });
   return rows(facts["others"])

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { words } from "../../../../provider/text";
-import type { core, FromApi, Metadata } from "../../../kubernetes/live/api/types";
+import { words } from "#provider/text";
+import type { core, FromApi, Metadata } from "#components/kubernetes/live/api/types";
 import type { ServicePlan } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 
@@ -25,7 +25,7 @@ type Declared = Pick<EntrancesInputs, "release" | "entrances">;
 const named = (services: readonly Service[], name: string) =>
   services.find(({ metadata }) => metadata.name === name);
 
-const tcpPorts = ({ spec }: Service) => spec.ports?.filter((it) => it.protocol === "TCP") ?? [];
+const tcpPorts = ({ spec }: Service) => spec.ports?.filter((port) => port.protocol === "TCP") ?? [];
 
 const isLocal = (planned: ServicePlan) =>
   "address" in planned && planned.externalTrafficPolicy === "Local";
@@ -81,16 +81,18 @@ function portObstacles({ release, entrances }: Declared, live: readonly Service[
   return Object.values(entrances).flatMap((planned) => {
     const { service } = planned;
     const source = named(live, service);
-    const it = `releases.${release}.${"address" in planned ? "address" : "expose"}: the Service ${service}`;
-    if (source === undefined) return [`${it} does not exist`];
+    const field = `releases.${release}.${"address" in planned ? "address" : "expose"}: the Service ${service}`;
+    if (source === undefined) return [`${field} does not exist`];
     if (source.spec.selector === undefined || source.spec.ports === undefined)
-      return [`${it} has no selector or no ports; name one that leads to pods`];
+      return [`${field} has no selector or no ports; name one that leads to pods`];
     if ("address" in planned)
       return portsOf(planned, source).flatMap(({ protocol, port }) => {
         const key = `${protocol} port ${port}`;
         const other = users.get(key);
         users.set(key, service);
-        return other ? [`${it} has ${key} like ${other}; write one of them in \`atAddress\``] : [];
+        return other
+          ? [`${field} has ${key} like ${other}; write one of them in \`atAddress\``]
+          : [];
       });
     const has = tcpPorts(source).map(({ port }) => port);
     const advice =
@@ -99,7 +101,7 @@ function portObstacles({ release, entrances }: Declared, live: readonly Service[
         : `write ${has.join(" or ")} as \`servicePort\``;
     return Object.values(planned.ports)
       .filter((port) => !has.includes(port))
-      .map((port) => `${it} has no TCP port ${port}; ${advice}`);
+      .map((port) => `${field} has no TCP port ${port}; ${advice}`);
   });
 }
 
@@ -145,7 +147,7 @@ function portsOf(planned: ServicePlan, source: Service): readonly ServicePort[] 
       ({ protocol, port }) => protocol !== "TCP" || !planned.except?.includes(port),
     );
   return Object.entries(planned.ports).map(([port, inner]) => ({
-    ...tcpPorts(source).find((it) => it.port === inner)!,
+    ...tcpPorts(source).find((port) => port.port === inner)!,
     port: Number(port),
   }));
 }
@@ -164,7 +166,9 @@ export function differences(declared: Declared, live: readonly Service[]): strin
   const addressesOf = ({ status }: Service) =>
     status?.loadBalancer?.ingress?.map(({ ip }) => ip).join(", ");
   const differing = (wanted: object, found: Readonly<Record<string, unknown>> = {}) =>
-    Object.entries(wanted).flatMap(([key, it]) => (isDeepStrictEqual(it, found[key]) ? [] : [key]));
+    Object.entries(wanted).flatMap(([key, value]) =>
+      isDeepStrictEqual(value, found[key]) ? [] : [key],
+    );
   return [
     ...renderServices(declared, live).flatMap((wanted) => {
       const { name, labels, annotations } = wanted.metadata;

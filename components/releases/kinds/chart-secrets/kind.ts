@@ -1,4 +1,4 @@
-import type { Kind, Session } from "../../../../provider/kind";
+import type { Kind, Session } from "#provider/kind";
 import { keep, liveSecrets, readKept, unkept } from "../../live/chart/secrets";
 import { withApi } from "../../live/with-api";
 import type { ChartSecretsInputs } from "./resource";

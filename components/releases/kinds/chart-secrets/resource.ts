@@ -1,4 +1,4 @@
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { GeneratedKeys } from "../../charts/rendering";
 import type { SecretsPlace } from "../../live/chart/secrets";
 

@@ -1,6 +1,10 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { poll, pollUntil } from "../../../../provider/poll";
-import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
+import type { Kind, Session } from "#provider/kind";
+import { poll, pollUntil } from "#provider/poll";
+import {
+  type KubernetesApi,
+  RefusedError,
+  SilentApiError,
+} from "#components/kubernetes/live/api/api";
 import { deleteUsers } from "../../live/claims";
 import { itemsAt } from "../../upgrade/cluster";
 import { withApi } from "../../live/with-api";
@@ -129,7 +133,7 @@ async function bind(
       seconds,
     );
   }
-  for (const { metadata } of volumes.filter((one) => isLocal(one.metadata.name))) {
+  for (const { metadata } of volumes.filter((volume) => isLocal(volume.metadata.name))) {
     const path = `${volumesPath}/${metadata.name}`;
     await api.request({ method: "DELETE", path });
     await until(path, `the former volume of ${name} to be gone`, (found) => found === undefined);

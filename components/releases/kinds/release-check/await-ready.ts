@@ -1,7 +1,7 @@
-import type { Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { type KubernetesApi, SilentApiError } from "../../../kubernetes/live/api/api";
-import type { Pod } from "../../../kubernetes/live/pods/pod";
+import type { Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import { type KubernetesApi, SilentApiError } from "#components/kubernetes/live/api/api";
+import type { Pod } from "#components/kubernetes/live/pods/pod";
 import {
   diagnose,
   findingsAmong,
@@ -13,9 +13,9 @@ import type { Finding } from "../../diagnosis/findings";
 import { pullTimeoutSeconds } from "../../install/slow-images";
 import { withApi } from "../../live/with-api";
 import { upCommand } from "../../upgrade/inputs";
-import { getFrom, isHelmRunning } from "../../../kubernetes/live/api/helm-records";
+import { getFrom, isHelmRunning } from "#components/kubernetes/live/api/helm-records";
 import type { Released } from "../../live/manifest";
-import { Outlook } from "./outlook";
+import { Readiness } from "./readiness";
 import type { ReleaseCheckInputs } from "./resource";
 import { advanceRollout, type Rollout } from "./rollout";
 
@@ -52,7 +52,7 @@ export async function awaitReady(
   objects: readonly Released[],
 ): Promise<readonly Pod[]> {
   const { release, kubeconfig, timeoutSeconds: seconds } = inputs;
-  const outlook = new Outlook();
+  const readiness = new Readiness();
   const began = Date.now();
   let deadline = began + seconds * 1000;
   let nextReport = began + reportSeconds * 1000;
@@ -64,7 +64,7 @@ export async function awaitReady(
     const isOtherStarting =
       [...starting].some((other) => other !== release) ||
       (findings.some(hasFailed) && (await isHelmRunning(getFrom(api))));
-    const { outcome, isStarting } = outlook.judge(rollout, findings, isOtherStarting, now);
+    const { outcome, isStarting } = readiness.assess(rollout, findings, isOtherStarting, now);
     if (outcome === "ready") return rollout.pods;
     starting[isStarting ? "add" : "delete"](release);
     if (findings.some(({ condition }) => condition === "pulling"))
@@ -139,6 +139,6 @@ async function failure(
     `and \`timeout\` of ${release} makes a run wait longer.`;
   return new NotReadyError(
     [...lines, advice],
-    diagnoses.every((one) => one.advice === undefined),
+    diagnoses.every((diagnosis) => diagnosis.advice === undefined),
   );
 }

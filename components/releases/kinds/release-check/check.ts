@@ -1,6 +1,6 @@
-import type { Session } from "../../../../provider/kind";
-import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
-import { containersOf, type Pod } from "../../../kubernetes/live/pods/pod";
+import type { Session } from "#provider/kind";
+import { getFrom, listRevisions } from "#components/kubernetes/live/api/helm-records";
+import { containersOf, type Pod } from "#components/kubernetes/live/pods/pod";
 import { startUndeclared } from "../../install/undeclared-replicas";
 import { restartMarked } from "../../live/chart/restart";
 import { withApi } from "../../live/with-api";
@@ -9,7 +9,7 @@ import { finishUpgrade } from "../../upgrade/finish";
 import { rollbackAdvice } from "../../upgrade/inputs";
 import { readRecord } from "../../upgrade/record";
 import type { NewPods } from "../../upgrade/web-apps";
-import { repeatsDeployed } from "../../../migrations/release-check";
+import { repeatsDeployed } from "#components/migrations/release-check";
 import { newestRevision } from "../../live/record";
 import { awaitReady, NotReadyError } from "./await-ready";
 import { hasPassed, markPassed } from "./passed";

@@ -1,10 +1,10 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { getFrom, listRevisions } from "../../../kubernetes/live/api/helm-records";
+import type { Kind, Session } from "#provider/kind";
+import { getFrom, listRevisions } from "#components/kubernetes/live/api/helm-records";
 import { asActivity, awaitOtherReleases } from "../../install/activity";
 import { watchRemoval } from "../../live/chart/removal";
 import { withApi } from "../../live/with-api";
 import { readRecord } from "../../upgrade/record";
-import { hasRevision, isDigest } from "../../../migrations/release-check";
+import { hasRevision, isDigest } from "#components/migrations/release-check";
 import { checkRelease } from "./check";
 import { hasPassed, revisionName } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";

@@ -1,6 +1,6 @@
 /** Helm calls a revision `deployed` as soon as it has written the objects, so its record gets an annotation once it has passed its check. */
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import type { Revision } from "../../../kubernetes/live/api/helm-records";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import type { Revision } from "#components/kubernetes/live/api/helm-records";
 
 /** Helm would copy a label to the next revision. */
 export const checkedAnnotation = "croft.internal/checked";

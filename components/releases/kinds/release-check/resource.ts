@@ -1,4 +1,4 @@
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { UpgradePlan } from "../../upgrade/inputs";
 import type { Versions } from "../../upgrade/versions";
 

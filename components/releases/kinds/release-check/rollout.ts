@@ -1,6 +1,10 @@
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { type Get, getFrom, type StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { isReady, type Pod, shouldRun } from "../../../kubernetes/live/pods/pod";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import {
+  type Get,
+  getFrom,
+  type StoredRelease,
+} from "#components/kubernetes/live/api/helm-records";
+import { isReady, type Pod, shouldRun } from "#components/kubernetes/live/pods/pod";
 import { at, isCustomResource } from "../../charts/objects";
 import { itemsAt } from "../../upgrade/cluster";
 import { type Released, releasedObjects } from "../../live/manifest";

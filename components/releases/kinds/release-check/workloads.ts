@@ -1,12 +1,12 @@
 /** How far each kind of workload is with its newest template. Pure. */
-import type { Metadata } from "../../../kubernetes/live/api/types";
+import type { Metadata } from "#components/kubernetes/live/api/types";
 import {
   type ContainerStatus,
   isFailing,
   isReady,
   type Pod,
   shouldRun,
-} from "../../../kubernetes/live/pods/pod";
+} from "#components/kubernetes/live/pods/pod";
 import { replacesAllPods } from "../../charts/restarts";
 import { hasFailed } from "../../diagnosis/diagnose";
 import { findingsOf } from "../../diagnosis/findings";

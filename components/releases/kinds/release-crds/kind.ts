@@ -1,10 +1,19 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
-import { projectFolder } from "../../../../inventory/project";
-import type { Kind, Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
-import { annotationsOf, type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
+import { projectFolder } from "#inventory/project";
+import type { Kind, Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import {
+  type KubernetesApi,
+  RefusedError,
+  SilentApiError,
+} from "#components/kubernetes/live/api/api";
+import {
+  annotationsOf,
+  type Fields,
+  fieldsOf,
+  without,
+} from "#components/kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
 import { withApi } from "../../live/with-api";
 import {
@@ -110,13 +119,13 @@ function definitionsOf({ file }: ReleaseCrdsInputs): Definition[] {
   const all = JSON.parse(
     readFileSync(resolve(projectFolder(process.cwd()), file), "utf8"),
   ) as Definition[];
-  return all.map((one) => ({
-    ...one,
+  return all.map((definition) => ({
+    ...definition,
     metadata: {
-      name: one.metadata.name,
-      labels: without(fieldsOf(one.metadata["labels"]), "app.kubernetes.io/managed-by"),
+      name: definition.metadata.name,
+      labels: without(fieldsOf(definition.metadata["labels"]), "app.kubernetes.io/managed-by"),
       annotations: without(
-        annotationsOf(one),
+        annotationsOf(definition),
         "meta.helm.sh/release-name",
         "meta.helm.sh/release-namespace",
       ),

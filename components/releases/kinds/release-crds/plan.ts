@@ -1,6 +1,11 @@
 import { coerce, compare } from "semver";
-import { sha256 } from "../../../../provider/text";
-import { annotationsOf, type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
+import { sha256 } from "#provider/text";
+import {
+  annotationsOf,
+  type Fields,
+  fieldsOf,
+  without,
+} from "#components/kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
 import type { ChartMetadata } from "../../upgrade/versions";
 import type { ReleaseCrdsInputs } from "./resource";
@@ -30,7 +35,7 @@ export function otherOwner(live: Fields, { sharedWith }: ReleaseCrdsInputs): str
   const byHelm = annotationsOf(live)["meta.helm.sh/release-name"] as string | undefined;
   return (
     byHelm ??
-    sharedWith[String(at(live, "metadata.name"))]?.find((one) => one === stampOf(live).release)
+    sharedWith[String(at(live, "metadata.name"))]?.find((name) => name === stampOf(live).release)
   );
 }
 
@@ -50,11 +55,13 @@ function partsOf(crd: Fields): string[] {
     const inner = items ?? additionalProperties;
     return [
       ...(inner ? below(inner, path) : [path]),
-      ...Object.entries(fieldsOf(properties)).flatMap(([key, one]) => below(one, `${path}.${key}`)),
+      ...Object.entries(fieldsOf(properties)).flatMap(([key, schema]) =>
+        below(schema, `${path}.${key}`),
+      ),
     ];
   };
-  return listAt(crd, "spec.versions").flatMap((one) =>
-    below(at(one, "schema.openAPIV3Schema"), String(one["name"])),
+  return listAt(crd, "spec.versions").flatMap((version) =>
+    below(at(version, "schema.openAPIV3Schema"), String(version["name"])),
   );
 }
 
@@ -80,7 +87,7 @@ export function reasonToKeep(
     origin?.name === chart.name ? compare(semantic(chart.version), semantic(origin.version)) : 0;
   if (order < 0) return `it is from the newer version ${origin!.version} of the chart`;
   const parts = new Set(partsOf(wanted));
-  const lost = order > 0 ? undefined : partsOf(live).find((one) => !parts.has(one));
+  const lost = order > 0 ? undefined : partsOf(live).find((part) => !parts.has(part));
   return (
     lost &&
     `it has ${lost}, which the release's definition lacks. If that one is newer, apply it with \`kubectl replace\``

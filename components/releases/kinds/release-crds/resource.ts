@@ -1,4 +1,4 @@
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { ChartMetadata } from "../../upgrade/versions";
 
 export interface ReleaseCrdsInputs {

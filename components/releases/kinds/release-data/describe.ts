@@ -1,5 +1,5 @@
-import type { Change, Description } from "../../../../provider/description";
-import { sameValue } from "../../../../provider/grpc/detailed-diff";
+import type { Change, Description } from "#provider/description";
+import { sameValue } from "#provider/grpc/detailed-diff";
 import {
   dataFolderOf,
   isWholeNamespace,

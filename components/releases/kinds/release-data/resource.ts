@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import { kindResource } from "../../../../provider/resource";
-import type { AcceptedLoss } from "../../../kubernetes/live/pods/unkept";
-import type { ImpliedNamespaces } from "../../../migrations/default-namespace";
+import type { HostAccess } from "#provider/access";
+import { kindResource } from "#provider/resource";
+import type { AcceptedLoss } from "#components/kubernetes/live/pods/unkept";
+import type { ImpliedNamespaces } from "#components/migrations/default-namespace";
 import type { AwaitedFolder } from "../../data/host-folders";
 import type { DataVolumes, SecretDigests } from "../../data/mounts";
 

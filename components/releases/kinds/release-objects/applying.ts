@@ -1,5 +1,5 @@
-import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
-import { type Fields, fieldsOf, without } from "../../../kubernetes/live/api/fields";
+import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
+import { type Fields, fieldsOf, without } from "#components/kubernetes/live/api/fields";
 import type { Released } from "../../live/manifest";
 
 /**
@@ -8,10 +8,11 @@ import type { Released } from "../../live/manifest";
  */
 const manager = "helm";
 
-/** "try" changes nothing (a dry run). */
-export type Way = "try" | "do";
+export interface WriteMode {
+  readonly dryRun: boolean;
+}
 
-const queryOf = (way: Way) => `fieldManager=${manager}${way === "try" ? "&dryRun=All" : ""}`;
+const queryOf = ({ dryRun }: WriteMode) => `fieldManager=${manager}${dryRun ? "&dryRun=All" : ""}`;
 
 /** The object as the API has it after an apply (or would have it, in a dry run), or why the API refused. */
 export type Applied =
@@ -29,9 +30,9 @@ export async function applyReleased(
   api: KubernetesApi,
   path: string,
   object: Released,
-  way: Way = "do",
+  mode: WriteMode = { dryRun: false },
 ): Promise<Applied> {
-  const query = queryOf(way);
+  const query = queryOf(mode);
   const applied = await send(
     api,
     "PATCH",
@@ -68,10 +69,10 @@ export function replaceObject(
   api: KubernetesApi,
   path: string,
   object: Fields,
-  way: Way,
+  mode: WriteMode,
 ): Promise<Applied> {
   const metadata = without(fieldsOf(object["metadata"]), "resourceVersion");
-  return send(api, "PUT", `${path}?${queryOf(way)}`, "json", { ...object, metadata });
+  return send(api, "PUT", `${path}?${queryOf(mode)}`, "json", { ...object, metadata });
 }
 
 async function send(

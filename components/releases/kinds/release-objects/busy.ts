@@ -1,6 +1,6 @@
-import type { Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import type { Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import {
   describeOperation,
   inheritedHolder,
@@ -11,7 +11,7 @@ import {
   leasePath,
   operationOf,
   refuseIfRunsPulumi,
-} from "../../../lifecycle/lease";
+} from "#components/lifecycle/lease";
 
 type Api = Pick<KubernetesApi, "request">;
 
@@ -24,10 +24,10 @@ export async function foreignLease(api: Api, release: string): Promise<Lease | u
   const path = `${leasesPath}?labelSelector=${selector}`;
   const list = await api.request<{ readonly items?: readonly Lease[] }>({ method: "GET", path });
   return list?.items?.find(
-    (one) =>
-      isLive(one) &&
-      operationOf(one) !== "upgrade" &&
-      one.spec.holderIdentity !== inheritedHolder(release),
+    (lease) =>
+      isLive(lease) &&
+      operationOf(lease) !== "upgrade" &&
+      lease.spec.holderIdentity !== inheritedHolder(release),
   );
 }
 

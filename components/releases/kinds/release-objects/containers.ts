@@ -2,13 +2,13 @@
  * The inventory declares the containers of a release from images completely, so a field that was added to one is drift. Neither an
  * apply nor Helm's patch would remove it. The API fills in the defaults of a replaced container, so those are no difference.
  */
-import { isMapping } from "../../../../inventory/is-mapping";
-import { differingFields } from "../../../kubernetes/live/addons/object-differences";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { type Fields, fieldsOf } from "../../../kubernetes/live/api/fields";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { isMapping } from "#inventory/is-mapping";
+import { differingFields } from "#components/kubernetes/live/addons/object-differences";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { type Fields, fieldsOf } from "#components/kubernetes/live/api/fields";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import { ownChartName } from "../../upgrade/versions";
-import { type Applied, applyReleased, replaceObject, type Way } from "./applying";
+import { type Applied, applyReleased, replaceObject, type WriteMode } from "./applying";
 import { type Released, releasedObjects } from "../../live/manifest";
 import { Resources } from "./resources";
 
@@ -24,15 +24,15 @@ export async function applyWithContainers(
   api: KubernetesApi,
   path: string,
   object: Released,
-  way: Way = "do",
+  mode: WriteMode = { dryRun: false },
 ): Promise<Applied> {
-  const applied = await applyReleased(api, path, object, "try");
+  const applied = await applyReleased(api, path, object, { dryRun: true });
   if ("refusal" in applied) return applied;
   return replaceObject(
     api,
     path,
     mapContainers(applied.object, object, (_, released) => released),
-    way,
+    mode,
   );
 }
 
@@ -44,7 +44,7 @@ export async function applyWithContainers(
 export async function resetContainers(
   api: KubernetesApi,
   stored: StoredRelease,
-  way: Way,
+  mode: WriteMode,
 ): Promise<Record<string, string>> {
   const { manifest, name, namespace } = stored;
   const resources = new Resources(api);
@@ -55,7 +55,7 @@ export async function resetContainers(
     const live = await api.request<Fields>({ method: "GET", path });
     if (live === undefined) continue;
     const wanted = mapContainers(live, object, ({ image }, released) => ({ ...released, image }));
-    const result = await replaceObject(api, path, wanted, way);
+    const result = await replaceObject(api, path, wanted, mode);
     if ("refusal" in result) {
       if (result.refusal.reason === "Invalid") continue;
       throw result.refusal;
@@ -70,15 +70,15 @@ export async function resetContainers(
 /** A live workload with only the names of added environment variables, since their values may be secrets. */
 export function withoutAddedValues(live: Fields, object: Released): Fields {
   return mapContainers(live, object, (container, released) => {
-    const env = (container["env"] as Fields[] | undefined)?.map((one) =>
-      namesake(one, released["env"]) ? one : { name: one["name"] },
+    const env = (container["env"] as Fields[] | undefined)?.map((variable) =>
+      namesake(variable, released["env"]) ? variable : { name: variable["name"] },
     );
     return { ...container, ...(env && { env }) };
   });
 }
 
 const namesake = ({ name }: Fields, list: unknown = []) =>
-  (list as Fields[]).find((one) => one["name"] === name);
+  (list as Fields[]).find((entry) => entry["name"] === name);
 
 /** Changes each container of a workload that the released one has too. */
 function mapContainers(
@@ -90,9 +90,9 @@ function mapContainers(
     if (["spec", "jobTemplate", "template"].includes(key) && isMapping(value))
       return mapContainers(value, fieldsOf(released[key]), change);
     if (!["containers", "initContainers"].includes(key)) return value;
-    return (value as Fields[]).map((one) => {
-      const its = namesake(one, released[key]);
-      return its ? change(one, its) : one;
+    return (value as Fields[]).map((entry) => {
+      const its = namesake(entry, released[key]);
+      return its ? change(entry, its) : entry;
     });
   };
   return Object.fromEntries(Object.entries(live).map(([key, value]) => [key, mapped(key, value)]));

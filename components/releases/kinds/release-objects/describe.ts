@@ -1,7 +1,7 @@
-import { parseImage } from "../../../../inventory/image-reference";
-import type { Change, Description } from "../../../../provider/description";
-import { topLevel } from "../../../../provider/grpc/detailed-diff";
-import { isUnknown } from "../../../../provider/grpc/sentinels";
+import { parseImage } from "#inventory/image-reference";
+import type { Change, Description } from "#provider/description";
+import { topLevel } from "#provider/grpc/detailed-diff";
+import { isUnknown } from "#provider/grpc/sentinels";
 import { ownerOfRelease } from "../../secrets/secrets";
 import { chartVersionKey, type Versions } from "../../upgrade/versions";
 import type { ReleaseObjectsInputs } from "./resource";

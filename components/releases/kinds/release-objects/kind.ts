@@ -1,15 +1,15 @@
-import { containsUnknown } from "../../../../provider/grpc/sentinels";
-import type { Kind, Live, Properties, Reader, Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import { containsUnknown } from "#provider/grpc/sentinels";
+import type { Kind, Live, Properties, Reader, Session } from "#provider/kind";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import {
   getFrom,
   listRevisions,
   type Revision,
   type StoredRelease,
-} from "../../../kubernetes/live/api/helm-records";
-import { describeOperation, type Lease } from "../../../lifecycle/lease";
-import { defaultNamespaceRefusal } from "../../../migrations/default-namespace";
-import { takenOverAs } from "../../../migrations/helm-wait";
+} from "#components/kubernetes/live/api/helm-records";
+import { describeOperation, type Lease } from "#components/lifecycle/lease";
+import { defaultNamespaceRefusal } from "#components/migrations/default-namespace";
+import { takenOverAs } from "#components/migrations/helm-wait";
 import { asActivity } from "../../install/activity";
 import { installationRefusals } from "../../live/chart/preview";
 import { recreateSecrets } from "../../live/chart/reinstall";
@@ -130,14 +130,14 @@ export const kind: Kind<ReleaseObjectsInputs> = {
 
   /** The release may be older than this state, and its objects may have been edited. */
   async create(session, inputs) {
-    const outputs = await asActivity(() => restore(session, inputs, inputs.values));
+    const outputs = await asActivity(() => reconcile(session, inputs, inputs.values));
     return { ...outputs, ...takenOverAs(inputs) };
   },
 
   /** Compares everything again: earlier steps of this run may have corrected some of it. */
   async update(session, olds, news) {
     refuseSkippedEdit(olds, news);
-    const outputs = await asActivity(() => restore(session, news, olds.values));
+    const outputs = await asActivity(() => reconcile(session, news, olds.values));
     if (changesOwnSecret(olds, news))
       await withApi(news.kubeconfig, async (api) => {
         const newest = await newestRevision(getFrom(api), news);
@@ -206,7 +206,7 @@ function liveOf(
  * Undeclared values disappear with the release's next revision, which follows.
  * @param values as they were declared for its present revision
  */
-async function restore(
+async function reconcile(
   session: Session,
   inputs: ReleaseObjectsInputs,
   values: ReleaseObjectsInputs["values"],
@@ -226,12 +226,12 @@ async function restore(
       read: async () => (seen = await find(api, inputs)).newest,
       async repair() {
         edited = editedAndReplaced(seen, inputs);
-        seen = await reconcile(session, api, inputs, seen);
+        seen = await repairObjects(session, api, inputs, seen);
         return seen.newest;
       },
     });
     // Only now, since a restart would disturb the dumps of the backup, and the check of the web apps before it.
-    if (edited) await resetContainers(api, edited, "do");
+    if (edited) await resetContainers(api, edited, { dryRun: false });
     // The same as the read's, which the preview has shown.
     return { description: descriptionOf(seen.newest, values) };
   } finally {
@@ -246,13 +246,14 @@ function editedAndReplaced(
 ): StoredRelease | undefined {
   if (Object.keys(edits).length > 0) return failed;
   const isEdited = surveyed.some(
-    (one) => one.hasOwnContainers && Object.keys(one.differences).length > 0,
+    (surveyedObject) =>
+      surveyedObject.hasOwnContainers && Object.keys(surveyedObject.differences).length > 0,
   );
   return isEdited && hasOtherVersions(deployed, versions) ? deployed : undefined;
 }
 
 /** Repairs the objects, and marks an unfinished revision as failed. @returns the release afterwards */
-async function reconcile(
+async function repairObjects(
   session: Session,
   api: KubernetesApi,
   inputs: ReleaseObjectsInputs,
@@ -265,8 +266,8 @@ async function reconcile(
   const former = pending && (await lastDeployed(getFrom(api), namespace, release));
   const surveyed = former ? await survey(api, former) : found.surveyed;
   // The version that Helm is about to replace must not start: the data may already be another's.
-  const isReplaced = [newest, former].some((one) => hasOtherVersions(one, versions));
-  const kept = surveyed.filter((one) => !isReplaced || !isWorkload(one));
+  const isReplaced = [newest, former].some((revision) => hasOtherVersions(revision, versions));
+  const kept = surveyed.filter((surveyedObject) => !isReplaced || !isWorkload(surveyedObject));
   await repair(session, api, kept, namespace);
   if (pending === undefined) return found;
   session.progress(`marking ${pending.status} revision ${pending.revision} as failed`);

@@ -1,7 +1,7 @@
-import type { Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { poll } from "../../../../provider/poll";
-import type { core, FromApi } from "../../../kubernetes/live/api/types";
+import type { Session } from "#provider/kind";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { poll } from "#provider/poll";
+import type { core, FromApi } from "#components/kubernetes/live/api/types";
 
 type Namespace = FromApi<core.v1.Namespace, "metadata">;
 
@@ -27,7 +27,7 @@ export async function awaitNamespace(
     waited = true;
     const conditions = found.status?.conditions ?? [];
     reasons = conditions
-      .flatMap((one) => (one.status === "True" ? (one.message ?? []) : []))
+      .flatMap((condition) => (condition.status === "True" ? (condition.message ?? []) : []))
       .join("; ");
     session.progress(`waiting for namespace ${name} to be gone`);
     return undefined;

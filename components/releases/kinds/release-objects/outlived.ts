@@ -1,7 +1,7 @@
-import type { Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { isReady, type Pod } from "../../../kubernetes/live/pods/pod";
-import { poll } from "../../../../provider/poll";
+import type { Session } from "#provider/kind";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { isReady, type Pod } from "#components/kubernetes/live/pods/pod";
+import { poll } from "#provider/poll";
 
 interface AccountPod extends Pod {
   readonly metadata: Pod["metadata"] & {

@@ -1,5 +1,5 @@
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { enforcer } from "../../../kubernetes/policy-enforcer";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { enforcer } from "#components/kubernetes/policy-enforcer";
 import type { Released } from "../../live/manifest";
 
 /** The API accepts a NetworkPolicy whether or not anything enforces it, so nothing else warns the owner. */

@@ -1,16 +1,16 @@
-import type { Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import { firstThenOthers } from "../../../../provider/silence";
-import { KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
-import { credentialsOf } from "../../../kubernetes/live/api/kubeconfig";
-import { type Lease } from "../../../lifecycle/lease";
+import type { Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import { firstThenOthers } from "#provider/silence";
+import { KubernetesApi, RefusedError, SilentApiError } from "#components/kubernetes/live/api/api";
+import { credentialsOf } from "#components/kubernetes/live/api/kubeconfig";
+import { type Lease } from "#components/lifecycle/lease";
 import type { Versions } from "../../upgrade/versions";
 import { foreignLease } from "./busy";
 import { resetContainers } from "./containers";
 import { ManifestError } from "../../live/manifest";
 import { policyWarnings } from "./policies";
 import { type Records, recordsOf, wasApplied } from "../../live/record";
-import { getFrom } from "../../../kubernetes/live/api/helm-records";
+import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import type { ReleaseObjectsInputs } from "./resource";
 import { survey, type Surveyed } from "./survey";
 import { unreadyPods } from "./unready";
@@ -79,7 +79,7 @@ export async function find(
     warnings: await policyWarnings(api, release, objects),
     // After the survey: a backup takes its Lease before it stops anything.
     work: await foreignLease(api, release),
-    edits: failed && wasApplied(failed) ? await resetContainers(api, failed, "try") : {},
+    edits: failed && wasApplied(failed) ? await resetContainers(api, failed, { dryRun: true }) : {},
     unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),
   };
 }
@@ -102,11 +102,13 @@ export async function readRelease(
         throw error;
       }
     },
-    (one) => "api" in one,
+    (result) => "api" in result,
   );
-  const [first, ...others] = results.flatMap((one) => ("api" in one ? [one] : []));
+  const [first, ...others] = results.flatMap((result) => ("api" in result ? [result] : []));
   for (const { api } of others) api.close();
-  return first ?? { reasons: results.flatMap((one) => ("reason" in one ? [one.reason] : [])) };
+  return (
+    first ?? { reasons: results.flatMap((result) => ("reason" in result ? [result.reason] : [])) }
+  );
 }
 
 const expected = [SilentApiError, RefusedError, ManifestError];

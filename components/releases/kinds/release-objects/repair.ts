@@ -1,6 +1,6 @@
-import type { Session } from "../../../../provider/kind";
-import { poll } from "../../../../provider/poll";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import type { Session } from "#provider/kind";
+import { poll } from "#provider/poll";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { finishDeletion } from "../../live/claims";
 import { applyReleased, createReleased, isWebhookDown, quotable, webhookSeconds } from "./applying";
 import { applyWithContainers } from "./containers";
@@ -26,14 +26,14 @@ export async function repair(
     .filter(({ differences }) => Object.keys(differences).length > 0)
     // The webhook may be down for lack of one of the others.
     .sort(
-      (one, other) =>
-        Number(one.differences[""] === unanswered) - Number(other.differences[""] === unanswered),
+      (left, right) =>
+        Number(left.differences[""] === unanswered) - Number(right.differences[""] === unanswered),
     );
-  for (const [i, one] of differing.entries()) {
-    const { object, name, differences } = one;
+  for (const [i, surveyedObject] of differing.entries()) {
+    const { object, name, differences } = surveyedObject;
     session.progress(`${name}, ${i + 1}/${differing.length}`);
     const place =
-      one.place ??
+      surveyedObject.place ??
       (await awaited(session, `the API to know a ${object.kind}`, () =>
         new Resources(api).placeOf(object, namespace),
       ));
@@ -49,7 +49,7 @@ export async function repair(
       );
     if (objectState === leaving)
       await awaited(session, `${name} to be gone`, () => isGone(api, path));
-    const update = one.hasOwnContainers ? applyWithContainers : applyReleased;
+    const update = surveyedObject.hasOwnContainers ? applyWithContainers : applyReleased;
     const apply = isDeleted ? createReleased : update;
     const attempt = () => apply(api, path, within(object, place));
     const applied =

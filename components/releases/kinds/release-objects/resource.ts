@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { ChartInputs } from "../../live/chart/render";
 import type { UpgradePlan } from "../../upgrade/inputs";
 import type { Versions } from "../../upgrade/versions";

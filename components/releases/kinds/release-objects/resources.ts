@@ -1,5 +1,5 @@
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { without } from "../../../kubernetes/live/api/fields";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { without } from "#components/kubernetes/live/api/fields";
 import type { Released } from "../../live/manifest";
 
 interface Discovered {
@@ -33,7 +33,7 @@ export class Resources {
     const { apiVersion, kind, metadata } = object;
     const group = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
     const found = (await this.ask(group))?.resources.find(
-      (one) => one.kind === kind && !one.name.includes("/"),
+      (resource) => resource.kind === kind && !resource.name.includes("/"),
     );
     if (found === undefined) return undefined;
     const name = encodeURIComponent(metadata.name);

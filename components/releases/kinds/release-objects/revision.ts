@@ -1,6 +1,6 @@
-import { isMapping } from "../../../../inventory/is-mapping";
-import { propertyPath } from "../../../../provider/grpc/detailed-diff";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { isMapping } from "#inventory/is-mapping";
+import { propertyPath } from "#provider/grpc/detailed-diff";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 
 /** First word of the description, in Helm's history, of every revision that Croft creates. */
 const mark = "Croft";

@@ -1,5 +1,5 @@
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import type { Fields } from "../../../kubernetes/live/api/fields";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import type { Fields } from "#components/kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
 import { isConfiguration, refersTo } from "../../charts/restarts";
 import type { Released } from "../../live/manifest";
@@ -30,7 +30,7 @@ export function hasStartedOn(pod: object, edited: Fields): boolean {
   return (
     usesIt &&
     listAt(pod, "status.containerStatuses").some(
-      (one) => String(at(one, "state.running.startedAt") ?? since) >= since,
+      (status) => String(at(status, "state.running.startedAt") ?? since) >= since,
     )
   );
 }

@@ -1,8 +1,8 @@
-import { isMapping } from "../../../../inventory/is-mapping";
-import { differingFields } from "../../../kubernetes/live/addons/object-differences";
-import type { KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
-import { annotationsOf, type Fields } from "../../../kubernetes/live/api/fields";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { isMapping } from "#inventory/is-mapping";
+import { differingFields } from "#components/kubernetes/live/addons/object-differences";
+import type { KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
+import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import { at, isDeclaredStopped } from "../../charts/objects";
 import { applyReleased, isWebhookDown, quotable } from "./applying";
 import { applyWithContainers, ownsContainers, withoutAddedValues } from "./containers";
@@ -90,7 +90,7 @@ async function differencesOf(
     const live = await api.request<Readonly<Record<string, unknown>>>({ method: "GET", path });
     if (live === undefined) return absent(object);
     if (metadata(live, "deletionTimestamp") !== undefined) return { "": leaving };
-    const applied = await apply(api, path, object, "try");
+    const applied = await apply(api, path, object, { dryRun: true });
     if ("refusal" in applied) return refused(object, applied.refusal);
     const quoted = hasOwnContainers ? withoutAddedValues(live, object) : live;
     const differences = differingFields(quoted, applied.object, "released");

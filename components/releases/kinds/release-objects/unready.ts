@@ -1,12 +1,12 @@
-import { fieldsOf } from "../../../kubernetes/live/api/fields";
-import type { Get, StoredRelease } from "../../../kubernetes/live/api/helm-records";
+import { fieldsOf } from "#components/kubernetes/live/api/fields";
+import type { Get, StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import {
   hasFailed,
   isUnready,
   maxListedPods,
   type Pod,
   troubleOf,
-} from "../../../kubernetes/live/pods/pod";
+} from "#components/kubernetes/live/pods/pod";
 import { type Released, releasedObjects } from "../../live/manifest";
 
 /**

@@ -1,8 +1,8 @@
 /** What the next revision of a chart changes. The preview shows it, and the run acts on the same. */
-import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
-import { annotationsOf, type Fields } from "../../../kubernetes/live/api/fields";
-import { getFrom, type StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import type { Named } from "../../../lifecycle/steps";
+import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
+import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
+import { getFrom, type StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import type { Named } from "#components/lifecycle/steps";
 import { type ObjectChange, objectChanges } from "../../charts/changes";
 import { isController } from "../../charts/containers";
 import { at, hookEventsOf, listAt } from "../../charts/objects";

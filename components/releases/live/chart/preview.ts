@@ -1,11 +1,15 @@
 /** What the preview says about a chart that is new or has changed. */
 import { isDeepStrictEqual } from "node:util";
-import { containsUnknown, isUnknown, UNKNOWN } from "../../../../provider/grpc/sentinels";
-import type { Inspection } from "../../../../provider/kind";
-import { type KubernetesApi, RefusedError, SilentApiError } from "../../../kubernetes/live/api/api";
-import { annotationsOf, type Fields } from "../../../kubernetes/live/api/fields";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import { provisionerName } from "../../../kubernetes/provisioner-name";
+import { containsUnknown, isUnknown, UNKNOWN } from "#provider/grpc/sentinels";
+import type { Inspection } from "#provider/kind";
+import {
+  type KubernetesApi,
+  RefusedError,
+  SilentApiError,
+} from "#components/kubernetes/live/api/api";
+import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import { provisionerName } from "#components/kubernetes/provisioner-name";
 import {
   changesImages,
   dataWarnings,
@@ -24,7 +28,7 @@ import { describeRestart } from "../../charts/restarts";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
 import type { Released } from "../manifest";
-import { getFrom } from "../../../kubernetes/live/api/helm-records";
+import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
 import { Resources, within } from "../../kinds/release-objects/resources";
 import type { ReleaseInspection } from "../../upgrade/inspect";
@@ -118,7 +122,7 @@ export async function inspectChart(
   const { created, mounted } = declared.chart.covered;
   // Before this input existed, a backup had only the claims that the release created.
   const known = former.chart ? Object.values(former.chart.covered).flat() : created;
-  const claims = [...created, ...mounted].filter((one) => !known.includes(one));
+  const claims = [...created, ...mounted].filter((claim) => !known.includes(claim));
   const questions: ((api: KubernetesApi) => Promise<ReleaseInspection>)[] = [
     ...claims.map((claim) => (api: KubernetesApi) => inspectCoverage(api, declared, claim)),
     ...(isChanged(newest, former, declared) && canRender(declared)
@@ -166,7 +170,7 @@ async function inspectRevision(
   const { base, olds, changes, objects, hooks, doubt, recreated, restarted } = next;
   const resources = new Resources(api);
   const refused = (
-    await Promise.all(changes.map((one) => apiRefusal(api, resources, one, declared)))
+    await Promise.all(changes.map((change) => apiRefusal(api, resources, change, declared)))
   ).flat();
   // Such a hook may delete what cannot be changed in place.
   const mayPass = hooks.some(isPreUpgradeHook);

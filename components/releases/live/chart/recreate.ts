@@ -1,9 +1,9 @@
 /** Makes way for a workload that cannot be changed in place, which Helm then creates again. */
-import type { Session } from "../../../../provider/kind";
-import { poll, pollUntil } from "../../../../provider/poll";
-import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
-import { type Fields, fieldsOf } from "../../../kubernetes/live/api/fields";
-import { getFrom } from "../../../kubernetes/live/api/helm-records";
+import type { Session } from "#provider/kind";
+import { poll, pollUntil } from "#provider/poll";
+import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
+import { type Fields, fieldsOf } from "#components/kubernetes/live/api/fields";
+import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import { at, listAt, nameOf } from "../../charts/objects";
 import { isComplete, readRollout } from "../../kinds/release-check/rollout";
 import { within } from "../../kinds/release-objects/resources";

@@ -1,5 +1,5 @@
-import type { Session } from "../../../../provider/kind";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
+import type { Session } from "#provider/kind";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { helmBinary, missingHelm } from "../../charts/helm";
 import { nameOf } from "../../charts/objects";
 import { createReleased, quotable } from "../../kinds/release-objects/applying";

@@ -3,12 +3,12 @@
  * step, and that of its ReleaseObjects after it, in this same process.
  */
 import { setTimeout as pause } from "node:timers/promises";
-import type { Session } from "../../../../provider/kind";
-import { pollUntil } from "../../../../provider/poll";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { getFrom } from "../../../kubernetes/live/api/helm-records";
-import type { Metadata } from "../../../kubernetes/live/api/types";
-import type { Named } from "../../../lifecycle/steps";
+import type { Session } from "#provider/kind";
+import { pollUntil } from "#provider/poll";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { getFrom } from "#components/kubernetes/live/api/helm-records";
+import type { Metadata } from "#components/kubernetes/live/api/types";
+import type { Named } from "#components/lifecycle/steps";
 import { nameOf } from "../../charts/objects";
 import { diagnosePods, hasFailed, latestPodsOf, renderDiagnoses } from "../../diagnosis/diagnose";
 import type { ReleaseCheckInputs } from "../../kinds/release-check/resource";

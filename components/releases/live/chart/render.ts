@@ -2,10 +2,10 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { projectFolder } from "../../../../inventory/project";
-import { isUnknown } from "../../../../provider/grpc/sentinels";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import type { Named } from "../../../lifecycle/steps";
+import { projectFolder } from "#inventory/project";
+import { isUnknown } from "#provider/grpc/sentinels";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import type { Named } from "#components/lifecycle/steps";
 import {
   helmBinary,
   helmOptions,
@@ -89,7 +89,10 @@ export async function renderNext(
   const { release, namespace, chart, kubeconfig } = declared;
   const parsed = (manifest: string) => {
     const all = releasedObjects(postRender(manifest, chart.edits), release, namespace);
-    return { objects: all.filter((one) => !hookEventsOf(one)), hooks: all.filter(hookEventsOf) };
+    return {
+      objects: all.filter((object) => !hookEventsOf(object)),
+      hooks: all.filter(hookEventsOf),
+    };
   };
   let reason = "";
   if (!isUnknown(kubeconfig))
@@ -107,7 +110,7 @@ export async function renderNext(
         ...flags,
       ]);
       const { manifest = "", hooks = [] } = JSON.parse(json) as Partial<StoredRelease>;
-      return parsed([manifest, ...hooks.map((one) => one.manifest)].join("\n---\n"));
+      return parsed([manifest, ...hooks.map((hook) => hook.manifest)].join("\n---\n"));
     } catch (error) {
       if (!(error instanceof RenderError)) throw error;
       reason = error.message;

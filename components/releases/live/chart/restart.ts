@@ -2,15 +2,15 @@
  * Restarts the workloads of a chart whose configuration has changed. Each is marked before Helm runs, so that an interrupted run
  * loses no restart. The mark is a digest of its template, since one that Helm changes gets new pods in any case.
  */
-import { sha256 } from "../../../../provider/text";
-import type { KubernetesApi } from "../../../kubernetes/live/api/api";
-import { annotationsOf } from "../../../kubernetes/live/api/fields";
+import { sha256 } from "#provider/text";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { annotationsOf } from "#components/kubernetes/live/api/fields";
 import {
   getFrom,
   listRevisions,
   type StoredRelease,
-} from "../../../kubernetes/live/api/helm-records";
-import type { Named } from "../../../lifecycle/steps";
+} from "#components/kubernetes/live/api/helm-records";
+import type { Named } from "#components/lifecycle/steps";
 import { at } from "../../charts/objects";
 import { usersOfOwnSecret } from "../../charts/restarts";
 import { markUnchecked } from "../../kinds/release-check/passed";

@@ -3,12 +3,12 @@
  * generated values are also kept in a file beside the release's volumes, which outlives the cluster and is part of its backups.
  */
 import { stringify } from "yaml";
-import type { HostAccess } from "../../../../provider/access";
-import type { Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { type Fields, without } from "../../../kubernetes/live/api/fields";
-import type { Get } from "../../../kubernetes/live/api/helm-records";
-import type { Named } from "../../../lifecycle/steps";
+import type { HostAccess } from "#provider/access";
+import type { Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { type Fields, without } from "#components/kubernetes/live/api/fields";
+import type { Get } from "#components/kubernetes/live/api/helm-records";
+import type { Named } from "#components/lifecycle/steps";
 import type { GeneratedKeys } from "../../charts/rendering";
 import { secretDataOf } from "../../charts/objects";
 import { type Released, releasedObjects } from "../manifest";
@@ -123,8 +123,8 @@ export function manifestWith(
     if (!objects.some(isAmong(kept))) return text;
     return objects
       .map(
-        (one) =>
-          `---\n${stringify(isAmong(kept)(one) ? withKept(one, kept) : one, { version: "1.1", lineWidth: 0 })}`,
+        (object) =>
+          `---\n${stringify(isAmong(kept)(object) ? withKept(object, kept) : object, { version: "1.1", lineWidth: 0 })}`,
       )
       .join("");
   });

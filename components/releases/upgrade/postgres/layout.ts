@@ -1,7 +1,7 @@
 /** Where PostgreSQL's images keep their data. @see Dockerfile and docker-entrypoint.sh of docker-library/postgres */
 import { posix } from "node:path";
-import { postgresMajor } from "../../../../artifacts/newer";
-import { type ImageReference, parseImage } from "../../../../inventory/image-reference";
+import { postgresMajor } from "#artifacts/newer";
+import { type ImageReference, parseImage } from "#inventory/image-reference";
 import { isWithin } from "../../containers/containers";
 
 export const conversionGuide = "docs/application-upgrades.md#postgresql";

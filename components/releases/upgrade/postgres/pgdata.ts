@@ -1,11 +1,11 @@
 /** The image initialises an empty PGDATA, so a version that looks in another folder would serve an empty database. */
 import { posix } from "node:path";
-import type { Site } from "../../../../inventory/site";
-import { accessOf } from "../../../../provider/access";
-import type { Reader } from "../../../../provider/kind";
-import { rows } from "../../../../provider/text";
-import { inheritedHolder } from "../../../lifecycle/lease";
-import { volumeAt } from "../../../volumes/model";
+import type { Site } from "#inventory/site";
+import { accessOf } from "#provider/access";
+import type { Reader } from "#provider/kind";
+import { rows } from "#provider/text";
+import { inheritedHolder } from "#components/lifecycle/lease";
+import { volumeAt } from "#components/volumes/model";
 import type { Release } from "../../schema";
 import type { DatabasePlace, UpgradePlan } from "../inputs";
 import type { Versions } from "../versions";

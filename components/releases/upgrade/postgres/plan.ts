@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
-import { command } from "../../../../inventory/suggest";
-import { fieldsOf } from "../../../kubernetes/live/api/fields";
+import { command } from "#inventory/suggest";
+import { fieldsOf } from "#components/kubernetes/live/api/fields";
 import type { Values } from "../../render/values";
 import { containersIn } from "../versions";
 import { conversionGuide, dataMountOf, majorOf } from "./layout";
@@ -76,10 +76,11 @@ export function planConversions(release: string, olds: Values, news: Values, can
     const sharing = before.filter(
       ({ volume, folder }) => folder !== undefined && isDeepStrictEqual(volume, to?.volume),
     );
-    const former = containersIn(olds).find((one) => one.name === name);
+    const former = containersIn(olds).find((container) => container.name === name);
     // It may have been renamed.
     const from = sharing.find(
-      ({ container }) => container === name || !after.some((one) => one.container === container),
+      ({ container }) =>
+        container === name || !after.some((database) => database.container === container),
     );
     const [old, next] = [
       from?.major ?? majorOf(String(former?.fields["image"])),

@@ -1,10 +1,10 @@
-import { poll } from "../../../../provider/poll";
-import { shellScripts } from "../../../../provider/shell-file";
-import { renderVars } from "../../../../provider/ssh/script";
-import { rows } from "../../../../provider/text";
-import { type Pod, troubleOf } from "../../../kubernetes/live/pods/pod";
-import { nodeConstants } from "../../../kubernetes/live/shell";
-import type { Named } from "../../../lifecycle/steps";
+import { poll } from "#provider/poll";
+import { shellScripts } from "#provider/shell-file";
+import { renderVars } from "#provider/ssh/script";
+import { rows } from "#provider/text";
+import { type Pod, troubleOf } from "#components/kubernetes/live/pods/pod";
+import { nodeConstants } from "#components/kubernetes/live/shell";
+import type { Named } from "#components/lifecycle/steps";
 import { listAt } from "../../charts/objects";
 import { filled, literally, type Values } from "../../render/values";
 import { pullSecretOf } from "../../secrets/secrets";
@@ -78,7 +78,7 @@ function renderPod({ release, namespace }: Named, task: Task, imageWithIp: strin
     resources: { requests: { memory: "16Mi" } },
     ...(owner && { securityContext: unprivileged }),
     volumeMounts: [
-      ...["volume", "work", "croft"].map((one) => ({ name: one, mountPath: `/${one}` })),
+      ...["volume", "work", "croft"].map((name) => ({ name: name, mountPath: `/${name}` })),
       ...(owner ? [{ name: "croft", mountPath: "/etc/passwd", subPath: "passwd" }] : []),
     ],
   }));

@@ -1,8 +1,8 @@
-import type { Session } from "../../../../provider/kind";
-import type { StoredRelease } from "../../../kubernetes/live/api/helm-records";
-import type { Operation } from "../../../lifecycle/operation";
-import type { Named } from "../../../lifecycle/steps";
-import { folderConstants } from "../../../volumes/live/folders";
+import type { Session } from "#provider/kind";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import type { Operation } from "#components/lifecycle/operation";
+import type { Named } from "#components/lifecycle/steps";
+import { folderConstants } from "#components/volumes/live/folders";
 import { lastDeployed } from "../../live/record";
 import type { Declared } from "../inspect";
 import type { Cluster } from "../cluster";
@@ -29,7 +29,8 @@ export async function conversionsOf(
   const running = images.split(" ");
   // Helm may have started the new version in a revision that it has not finished.
   return planConversions(release, former?.config ?? {}, values, false).conversions.filter(
-    (one) => running.includes(one.from.image) || !running.includes(one.to.image),
+    (conversion) =>
+      running.includes(conversion.from.image) || !running.includes(conversion.to.image),
   );
 }
 
@@ -111,12 +112,12 @@ export async function requireConvertible(
   planned: readonly Planned[],
 ): Promise<Task[]> {
   const tasks: Task[] = [];
-  for (const one of planned) {
+  for (const conversion of planned) {
     const task = await checkConversion(
       cluster,
       named,
-      one,
-      { ...one.from, namespace: named.namespace },
+      conversion,
+      { ...conversion.from, namespace: named.namespace },
       cluster.session.progress,
     );
     if (task !== undefined) tasks.push(task);

@@ -1,5 +1,5 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { sha256 } from "../../../../provider/text";
+import type { Kind, Session } from "#provider/kind";
+import { sha256 } from "#provider/text";
 import { withFencesOf, withoutFences } from "../../fencing/caps";
 import { grantCommand } from "../../live/client-files";
 import { answering, ceph } from "../../live/commands";

@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import { clearClusterCache } from "../../live/read-cluster";
 import { bootstrapRecord } from "../../live/session";
 import type { CephClusterInputs } from "./resource";

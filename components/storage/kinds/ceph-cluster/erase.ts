@@ -1,5 +1,5 @@
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { READ_DISK, parseDisk } from "../../live/disk";
 import { clearClusterCache } from "../../live/read-cluster";
 import { bootstrapRecord } from "../../live/session";

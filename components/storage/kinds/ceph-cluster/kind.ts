@@ -1,6 +1,6 @@
-import type { Kind } from "../../../../provider/kind";
-import { SilentError } from "../../../../provider/silence";
-import { sha256 } from "../../../../provider/text";
+import type { Kind } from "#provider/kind";
+import { SilentError } from "#provider/silence";
+import { sha256 } from "#provider/text";
 import { ceph, until } from "../../live/commands";
 import { readClusterOrSilence } from "../../live/read-cluster";
 import { bootstrap } from "./bootstrap";

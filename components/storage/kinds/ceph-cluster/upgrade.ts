@@ -1,7 +1,7 @@
 import { compare, major } from "semver";
 import { ceph, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
-import type { Session } from "../../../../provider/kind";
+import type { Session } from "#provider/kind";
 import type { CephClusterInputs } from "./resource";
 
 /**
@@ -67,7 +67,7 @@ export function isUpgraded(
   { upgrade, versions }: Pick<ClusterFacts, "upgrade" | "versions">,
   version: string,
 ): boolean {
-  return upgrade === undefined && Object.keys(versions).every((one) => one === version);
+  return upgrade === undefined && Object.keys(versions).every((running) => running === version);
 }
 
 /** Describes an upgrade's progress; undefined if none is under way. @throws Error if Ceph has paused it after a failure */
@@ -98,7 +98,7 @@ export async function upgrade(
   );
   progressOf(facts, version);
   const ended = await until(session, members, 120, ({ versions }) => {
-    const left = Object.keys(versions).filter((one) => one !== version);
+    const left = Object.keys(versions).filter((running) => running !== version);
     return left.length === 0
       ? undefined
       : `the upgrade has ended, but daemons still run ${left.join(", ")}`;

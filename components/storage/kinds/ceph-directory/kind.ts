@@ -1,6 +1,6 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silence";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { SilentError } from "#provider/silence";
 import { settled } from "../../live/settled";
 import type { CephDirectoryInputs } from "./resource";
 

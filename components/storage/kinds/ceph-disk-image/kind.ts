@@ -1,5 +1,5 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { SilentError } from "../../../../provider/silence";
+import type { Kind, Session } from "#provider/kind";
+import { SilentError } from "#provider/silence";
 import { onImages, readImage } from "../../live/disk-images";
 import { diskPool } from "../../live/disk-names";
 import { readCluster } from "../../live/read-cluster";

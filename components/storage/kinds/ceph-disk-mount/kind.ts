@@ -1,9 +1,9 @@
-import type { HostAccess } from "../../../../provider/access";
-import { onHost } from "../../../../provider/description";
-import type { Kind, Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { UnreachableError } from "../../../../provider/ssh/errors";
-import { sha256 } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import { onHost } from "#provider/description";
+import type { Kind, Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { UnreachableError } from "#provider/ssh/errors";
+import { sha256 } from "#provider/text";
 import { onImages, readImage } from "../../live/disk-images";
 import { diskPool } from "../../live/disk-names";
 import { renderFiles } from "./render";
@@ -106,7 +106,7 @@ export const kind: Kind<Inputs> = {
         mounted: facts["mounted"] === "yes",
         enabled: facts["enabled"] === "enabled",
         files: edited.length === 0 ? "as declared" : `edited: ${edited.join(", ")}`,
-        formerHosts: former.map((one) => one.access.host),
+        formerHosts: former.map((member) => member.access.host),
       },
       warnings: facts["log"] ? [`${access.host}: ${facts["log"]}`] : [],
     };

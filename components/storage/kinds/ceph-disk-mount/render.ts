@@ -1,6 +1,6 @@
-import { shellScripts } from "../../../../provider/shell-file";
-import { bracketed } from "../../../../provider/text";
-import { meshInterfaces, tincNetwork } from "../../../mesh/live/names";
+import { shellScripts } from "#provider/shell-file";
+import { bracketed } from "#provider/text";
+import { meshInterfaces, tincNetwork } from "#components/mesh/live/names";
 import { diskPool } from "../../live/disk-names";
 import type { CephDiskMountInputs } from "./resource";
 

@@ -1,5 +1,5 @@
-import type { HostAccess } from "../../../../provider/access";
-import { kindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import { kindResource } from "#provider/resource";
 
 export interface CephDiskMountInputs {
   readonly access: HostAccess;

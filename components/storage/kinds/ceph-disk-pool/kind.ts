@@ -1,4 +1,4 @@
-import type { Kind, Reader, Session } from "../../../../provider/kind";
+import type { Kind, Reader, Session } from "#provider/kind";
 import { answering, ceph } from "../../live/commands";
 import { onImages } from "../../live/disk-images";
 import { diskPool } from "../../live/disk-names";

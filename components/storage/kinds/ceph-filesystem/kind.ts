@@ -3,7 +3,7 @@ import type { ClusterFacts } from "../../live/facts";
 import { readCluster } from "../../live/read-cluster";
 import { copiesCommands, dropPools, keptPools } from "../../live/kept-pools";
 import { spreadOverHosts } from "../../live/pools";
-import type { Kind, Session } from "../../../../provider/kind";
+import type { Kind, Session } from "#provider/kind";
 import { changedSettings, data, metadata, ownPools, renamed } from "./own-pools";
 import type { CephFilesystemInputs } from "./resource";
 

@@ -3,7 +3,7 @@ import type { ClusterFacts } from "../../live/facts";
 import { isError, outagesOf, waitingFor, warningsOf } from "../../live/health";
 import { readCluster } from "../../live/read-cluster";
 import { fullAdvice, isFull, spaceWarnings } from "../../live/space";
-import type { Kind, Session } from "../../../../provider/kind";
+import type { Kind, Session } from "#provider/kind";
 import type { CephHealthInputs } from "./resource";
 
 /** How long the gate waits. */

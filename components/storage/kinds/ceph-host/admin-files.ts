@@ -1,7 +1,7 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Answer, Reader, Script, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Answer, Reader, Script, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows } from "#provider/text";
 import type { ClusterView } from "../../live/read-cluster";
 import { settled } from "../../live/settled";
 import { configurationFaults, type Wanted } from "./configuration";

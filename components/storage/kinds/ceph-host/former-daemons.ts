@@ -1,5 +1,5 @@
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { orchestrated } from "../../live/commands";
 import type { CephHostInputs } from "./resource";
 

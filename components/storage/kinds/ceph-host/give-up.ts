@@ -3,7 +3,7 @@ import { drainRefusal, factsForDrain } from "../../live/drain";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
 import { purgeAfterRecovery } from "../../live/purge";
 import type { Members } from "../../live/read-cluster";
-import type { Session } from "../../../../provider/kind";
+import type { Session } from "#provider/kind";
 
 function osdsOn(hostname: string, { osds }: ClusterFacts): OsdFacts[] {
   return osds.filter(({ machine }) => machine === hostname);

@@ -1,7 +1,7 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silence";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { SilentError } from "#provider/silence";
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { readClusterOrSilence, noManager } from "../../live/read-cluster";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { readCluster, type Members } from "../../live/read-cluster";

@@ -1,6 +1,6 @@
-import type { Answer, Script, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { rows, words } from "../../../../provider/text";
+import type { Answer, Script, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { rows, words } from "#provider/text";
 import { answering, ceph, type CephCommand, until } from "../../live/commands";
 import { hasKey } from "../../live/daemon-key";
 import type { ClusterFacts } from "../../live/facts";

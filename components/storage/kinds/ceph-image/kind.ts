@@ -1,8 +1,8 @@
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silence";
-import { rows, words } from "../../../../provider/text";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { SilentError } from "#provider/silence";
+import { rows, words } from "#provider/text";
 import type { CephImageInputs } from "./resource";
 
 /** User and group of the daemons in upstream's image. */

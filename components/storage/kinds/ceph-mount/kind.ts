@@ -1,8 +1,8 @@
-import { onHost } from "../../../../provider/description";
-import type { Answer, Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { sha256, rows } from "../../../../provider/text";
-import { nodeConstants } from "../../../kubernetes/live/shell";
+import { onHost } from "#provider/description";
+import type { Answer, Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { sha256, rows } from "#provider/text";
+import { nodeConstants } from "#components/kubernetes/live/shell";
 import { isBlocked } from "../../fencing/caps";
 import { changeFence } from "../../fencing/change";
 import { clientPaths, mountUnit } from "../../live/client-files";

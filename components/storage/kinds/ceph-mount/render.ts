@@ -1,5 +1,5 @@
-import { bracketed } from "../../../../provider/text";
-import { meshInterfaces } from "../../../mesh/live/names";
+import { bracketed } from "#provider/text";
+import { meshInterfaces } from "#components/mesh/live/names";
 import { fencingClient } from "../../fencing/places";
 import { clientPaths, renderConfiguration, renderKeyring } from "../../live/client-files";
 import { fuseArguments } from "../../live/fuse-options";

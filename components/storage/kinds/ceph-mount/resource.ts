@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { HostAccess } from "../../../../provider/access";
-import { kindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import { kindResource } from "#provider/resource";
 import type { FenceAccess } from "../../fencing/change";
 import { settled } from "../../live/settled";
 

@@ -2,7 +2,7 @@ import { answering, ceph, until } from "../../live/commands";
 import { dropPools, keptPools } from "../../live/kept-pools";
 import { readCluster } from "../../live/read-cluster";
 import { changedSettings, poolCommands } from "../../live/marked-pools";
-import type { Kind, Session } from "../../../../provider/kind";
+import type { Kind, Session } from "#provider/kind";
 import type { CephObjectStoreInputs } from "./resource";
 
 /** Commands for what is missing or differs. A gateway may use only pools that are marked for it. */

@@ -1,6 +1,6 @@
 import type * as pulumi from "@pulumi/pulumi";
-import type { HostAccess } from "../../../../provider/access";
-import { type InputsOf, KindResource } from "../../../../provider/resource";
+import type { HostAccess } from "#provider/access";
+import { type InputsOf, KindResource } from "#provider/resource";
 import { type KeptPools, declaredPoolDefaults } from "../../live/kept-pools";
 
 export interface CephObjectStoreInputs extends KeptPools {

@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
-import type { HostAccess } from "../../../../provider/access";
-import type { Kind, Reader, Session } from "../../../../provider/kind";
-import { quote, shellFile } from "../../../../provider/shell-file";
-import { firstThenOthers, SilentError } from "../../../../provider/silence";
-import { sha256 } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Kind, Reader, Session } from "#provider/kind";
+import { quote, shellFile } from "#provider/shell-file";
+import { firstThenOthers, SilentError } from "#provider/silence";
+import { sha256 } from "#provider/text";
 import { until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { readCluster, type Members } from "../../live/read-cluster";
@@ -117,10 +117,10 @@ export const kind: Kind<CephObjectUserInputs> = {
     const results = await firstThenOthers(
       gatewaysIn(seen.facts, members),
       (via) => queryGateway(reader, via, user),
-      (one) => "found" in one,
+      (series) => "found" in series,
     );
     const last = results.at(-1) ?? { failure: new SilentError(noGateway) };
-    const result = results.find((one) => "found" in one) ?? last;
+    const result = results.find((series) => "found" in series) ?? last;
     if ("failure" in result) throw result.failure;
     const { found } = result;
     if (found === null) return undefined;

@@ -1,9 +1,9 @@
-import type { HostAccess } from "../../../../provider/access";
-import { onHost } from "../../../../provider/description";
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { SilentError } from "../../../../provider/silence";
-import { OfflineError } from "../../../../provider/ssh/errors";
+import type { HostAccess } from "#provider/access";
+import { onHost } from "#provider/description";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { SilentError } from "#provider/silence";
+import { OfflineError } from "#provider/ssh/errors";
 import { answering, ceph, type CephCommand, refreshDaemons, until } from "../../live/commands";
 import { ROOT, weightBySize, describeWeight } from "../../live/crush";
 import { keyStatus, restoreKey } from "../../live/daemon-key";

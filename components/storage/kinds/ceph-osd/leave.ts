@@ -2,7 +2,7 @@ import { ceph, type CephCommand } from "../../live/commands";
 import { drainRefusal, factsForDrain } from "../../live/drain";
 import type { Members } from "../../live/read-cluster";
 import { untilCopied } from "../../live/space";
-import type { Session } from "../../../../provider/kind";
+import type { Session } from "#provider/kind";
 
 /**
  * Drains an OSD and removes it from the cluster.
@@ -15,8 +15,8 @@ export async function leave(
   id: number,
   zap: boolean,
 ): Promise<void> {
-  const facts = await factsForDrain(session, members, (one) => one.id === id);
-  const osd = facts.osds.find((one) => one.id === id);
+  const facts = await factsForDrain(session, members, (osd) => osd.id === id);
+  const osd = facts.osds.find((osd) => osd.id === id);
   if (osd === undefined) return;
   const refusal = drainRefusal(facts, [osd]);
   if (refusal !== undefined) throw new Error(refusal);
@@ -30,7 +30,7 @@ export async function leave(
     { to: "mgr", command: { prefix: "orch osd rm", osd_id: ids, zap } },
   ]);
   await untilCopied(session, members, 4 * 3600, ({ osds, health }) =>
-    osds.some((one) => one.id === id)
+    osds.some((osd) => osd.id === id)
       ? `draining osd.${id}: ${Object.values(health.checks)[0] ?? "almost done"}`
       : undefined,
   );

@@ -1,6 +1,6 @@
-import type { Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { words } from "../../../../provider/text";
+import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { words } from "#provider/text";
 import { ceph } from "../../live/commands";
 import type { DiskFacts } from "../../live/disk";
 import type { CephOsdInputs } from "./resource";

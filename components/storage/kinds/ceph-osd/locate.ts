@@ -1,7 +1,7 @@
 import { type DiskFacts, failure, inspectDisk } from "../../live/disk";
 import type { ClusterFacts, OsdFacts } from "../../live/facts";
 import { isReplaced } from "../../live/replacement";
-import type { Reader } from "../../../../provider/kind";
+import type { Reader } from "#provider/kind";
 import type { CephOsdInputs } from "./resource";
 
 /**

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { HostAccess } from "../../../../provider/access";
+import type { HostAccess } from "#provider/access";
 import { place, ROOT } from "../../live/crush";
-import { type InputsOf, KindResource } from "../../../../provider/resource";
+import { type InputsOf, KindResource } from "#provider/resource";
 
 export interface CephOsdInputs {
   readonly access: HostAccess;

@@ -1,10 +1,10 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Kind, Reader, Session } from "../../../../provider/kind";
-import { shellFile, shellScripts } from "../../../../provider/shell-file";
-import { backupConstants, longestBackupSeconds } from "../../../backups/live/places";
-import { changeNode } from "../../../kubernetes/live/node/drain";
-import { readyControlPlane } from "../../../kubernetes/live/membership/members";
-import { nodeConstants } from "../../../kubernetes/live/shell";
+import type { HostAccess } from "#provider/access";
+import type { Kind, Reader, Session } from "#provider/kind";
+import { shellFile, shellScripts } from "#provider/shell-file";
+import { backupConstants, longestBackupSeconds } from "#components/backups/live/places";
+import { changeNode } from "#components/kubernetes/live/node/drain";
+import { readyControlPlane } from "#components/kubernetes/live/membership/members";
+import { nodeConstants } from "#components/kubernetes/live/shell";
 import { mountUnit } from "../../live/client-files";
 import { disablingArgument, invalidateCallback, objectCache } from "../../live/fuse-options";
 import type { CephRemountInputs } from "./resource";
@@ -45,8 +45,8 @@ export const kind: Kind<CephRemountInputs> = {
 
   async read(reader, declared) {
     const mounts = await outdatedMounts(reader, declared);
-    const withObjectCache = namesOf(mounts.filter((one) => one.hasObjectCache));
-    const withPageCache = namesOf(mounts.filter((one) => one.keepsPages));
+    const withObjectCache = namesOf(mounts.filter((mount) => mount.hasObjectCache));
+    const withPageCache = namesOf(mounts.filter((mount) => mount.keepsPages));
     return { inputs: { ...declared, withObjectCache, withPageCache } };
   },
 
@@ -83,7 +83,7 @@ async function outdatedMounts(reader: Reader, inputs: CephRemountInputs): Promis
       return { access, hasObjectCache: "object_cache" in facts, keepsPages: "page_cache" in facts };
     }),
   );
-  return mounts.filter((one) => one.hasObjectCache || one.keepsPages);
+  return mounts.filter((mount) => mount.hasObjectCache || mount.keepsPages);
 }
 
 /**

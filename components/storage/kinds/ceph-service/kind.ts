@@ -1,5 +1,5 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { SilentError } from "../../../../provider/silence";
+import type { Kind, Session } from "#provider/kind";
+import { SilentError } from "#provider/silence";
 import { answering, ceph, type CephCommand, orchestrated, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import { readCluster, noManager } from "../../live/read-cluster";

@@ -1,4 +1,4 @@
-import type { Session } from "../../../../provider/kind";
+import type { Session } from "#provider/kind";
 import { answering, ceph, orchestrated, refreshDaemons, until } from "../../live/commands";
 import type { ClusterFacts } from "../../live/facts";
 import type { Members } from "../../live/read-cluster";

@@ -1,6 +1,6 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Session } from "../../../../provider/kind";
-import { words } from "../../../../provider/text";
+import type { HostAccess } from "#provider/access";
+import type { Session } from "#provider/kind";
+import { words } from "#provider/text";
 import { answering, ceph, type CephCommand, refreshDaemons } from "../../live/commands";
 import { configurationEntries, monitorsIn } from "../../live/configuration-text";
 import { keyStatus, restoreKey } from "../../live/daemon-key";

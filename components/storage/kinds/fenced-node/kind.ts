@@ -1,5 +1,5 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { readAbsentNode } from "../../../kubernetes/live/node/absent-node";
+import type { Kind, Session } from "#provider/kind";
+import { readAbsentNode } from "#components/kubernetes/live/node/absent-node";
 import { isBlocked } from "../../fencing/caps";
 import { changeFence } from "../../fencing/change";
 import { stageAnnotation } from "../../fencing/places";

@@ -1,4 +1,4 @@
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { FenceAccess } from "../../fencing/change";
 
 export interface FencedNodeInputs {

@@ -1,5 +1,5 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { findLocalFolders, folderConstants } from "../../live/folders";
 import { localFolder, parseLocation } from "../../live/local-disk";
 import type { DiskLinksInputs } from "./resource";
@@ -7,7 +7,7 @@ import type { DiskLinksInputs } from "./resource";
 const LINK = shellScripts(__dirname, "kind.sh", folderConstants)("link_volume");
 
 const accessTo = ({ workers }: DiskLinksInputs, host: string) =>
-  workers.find((one) => one.host === host)!;
+  workers.find((access) => access.host === host)!;
 
 async function apply(session: Session, inputs: DiskLinksInputs): Promise<void> {
   for (const [claim, location] of Object.entries(inputs.locations)) {

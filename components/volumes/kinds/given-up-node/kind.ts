@@ -1,8 +1,8 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { readyControlPlane } from "../../../kubernetes/live/membership/members";
-import { readAbsentNode } from "../../../kubernetes/live/node/absent-node";
-import { nodeConstants } from "../../../kubernetes/live/shell";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { readyControlPlane } from "#components/kubernetes/live/membership/members";
+import { readAbsentNode } from "#components/kubernetes/live/node/absent-node";
+import { nodeConstants } from "#components/kubernetes/live/shell";
 import type { GivenUpNodeInputs } from "./resource";
 
 const key = "node.kubernetes.io/out-of-service";

@@ -1,5 +1,5 @@
-import type { Kind, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { describeErasure } from "../../describe";
 import { findLocalFolders, folderConstants, hasData } from "../../live/folders";
 import { describeMissing, directoryOn, parseLocation } from "../../live/local-disk";
@@ -19,7 +19,7 @@ function additions({ hosts, workers }: LocalVolumesInputs, olds?: LocalVolumesIn
   return [...new Set(added.map((claim) => hosts[claim]!))].map((location) => {
     const { host, disk } = parseLocation(location);
     return {
-      access: workers.find((one) => one.host === host)!,
+      access: workers.find((access) => access.host === host)!,
       directory: directoryOn(disk),
       claims: added.filter((claim) => hosts[claim] === location),
     };

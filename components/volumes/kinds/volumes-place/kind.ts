@@ -1,11 +1,11 @@
-import type { HostAccess } from "../../../../provider/access";
-import type { Kind, Reader } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
-import { rows } from "../../../../provider/text";
-import { nodeConstants } from "../../../kubernetes/live/shell";
+import type { HostAccess } from "#provider/access";
+import type { Kind, Reader } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
+import { rows } from "#provider/text";
+import { nodeConstants } from "#components/kubernetes/live/shell";
 import { localSource, ownFolder, ownSource, sharingLine } from "../../live/own-disk";
-import { provisionerName } from "../../../kubernetes/provisioner-name";
+import { provisionerName } from "#components/kubernetes/provisioner-name";
 import type { VolumesPlaceInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh", nodeConstants);

@@ -1,6 +1,6 @@
-import type { Kind } from "../../../../provider/kind";
-import { SilentError } from "../../../../provider/silence";
-import { readyControlPlane } from "../../../kubernetes/live/membership/members";
+import type { Kind } from "#provider/kind";
+import { SilentError } from "#provider/silence";
+import { readyControlPlane } from "#components/kubernetes/live/membership/members";
 import { ensureCertificate, listCertificates, script } from "../../live/acme/issue";
 import { observeCertificate } from "../../live/acme/observe";
 import type { CertificateInputs } from "../../live/acme/inputs";

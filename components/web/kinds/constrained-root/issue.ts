@@ -1,4 +1,4 @@
-import { loadX509, signerOf } from "../../../kubernetes/signing";
+import { loadX509, signerOf } from "#components/kubernetes/signing";
 import type { ConstrainedRootInputs } from "./resource";
 
 /** A root that can vouch only for TLS servers in one domain, and for no other CA. @returns it as PEM */

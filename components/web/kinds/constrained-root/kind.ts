@@ -1,4 +1,4 @@
-import type { Kind } from "../../../../provider/kind";
+import type { Kind } from "#provider/kind";
 import { issueRoot } from "./issue";
 import type { ConstrainedRootInputs } from "./resource";
 

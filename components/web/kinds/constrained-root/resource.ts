@@ -1,5 +1,5 @@
 import type * as pulumi from "@pulumi/pulumi";
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 
 export interface ConstrainedRootInputs {
   /** A self-signed CA certificate, PEM, whose subject, key and validity the root has too. */

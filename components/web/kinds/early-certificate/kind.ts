@@ -1,4 +1,4 @@
-import type { Kind, Session } from "../../../../provider/kind";
+import type { Kind, Session } from "#provider/kind";
 import type { WantedCertificate } from "../../live/acme/inputs";
 import { ensureCertificate, script } from "../../live/acme/issue";
 

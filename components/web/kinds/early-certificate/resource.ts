@@ -1,4 +1,4 @@
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { WantedCertificate } from "../../live/acme/inputs";
 
 /**

@@ -1,11 +1,11 @@
-import { isUnknown } from "../../../../provider/grpc/sentinels";
-import type { Kind, Session } from "../../../../provider/kind";
-import { pollUntil } from "../../../../provider/poll";
-import { traefik } from "../../../kubernetes/ingress-class";
-import { type KubernetesApi, RefusedError } from "../../../kubernetes/live/api/api";
-import { getFrom } from "../../../kubernetes/live/api/helm-records";
-import { withApi } from "../../../releases/live/with-api";
-import { itemsAt } from "../../../releases/upgrade/cluster";
+import { isUnknown } from "#provider/grpc/sentinels";
+import type { Kind, Session } from "#provider/kind";
+import { pollUntil } from "#provider/poll";
+import { traefik } from "#components/kubernetes/ingress-class";
+import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
+import { getFrom } from "#components/kubernetes/live/api/helm-records";
+import { withApi } from "#components/releases/live/with-api";
+import { itemsAt } from "#components/releases/upgrade/cluster";
 import {
   choiceAdvice,
   foreignIngresses,

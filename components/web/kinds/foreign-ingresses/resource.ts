@@ -1,4 +1,4 @@
-import { kindResource } from "../../../../provider/resource";
+import { kindResource } from "#provider/resource";
 import type { OwnIngresses } from "../../foreign/ingresses";
 
 export interface ForeignIngressesInputs {

@@ -1,4 +1,4 @@
-import type { HostAccess } from "../../../../provider/access";
+import type { HostAccess } from "#provider/access";
 
 export interface CertificateInputs {
   /** The control planes. */

@@ -1,8 +1,8 @@
-import type { Reader, Session } from "../../../../provider/kind";
-import { shellScripts } from "../../../../provider/shell-file";
-import { firstThenOthers } from "../../../../provider/silence";
-import { readyControlPlane } from "../../../kubernetes/live/membership/members";
-import { nodeConstants } from "../../../kubernetes/live/shell";
+import type { Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
+import { firstThenOthers } from "#provider/silence";
+import { readyControlPlane } from "#components/kubernetes/live/membership/members";
+import { nodeConstants } from "#components/kubernetes/live/shell";
 import { certificateLabel, certificateList, renewalFolder } from "../certificates";
 import { observeCertificate } from "./observe";
 import type { WantedCertificate } from "./inputs";
@@ -32,7 +32,7 @@ export async function listCertificates(
     (access) => reader.probe(access, { text: LIST }).catch(() => undefined),
     (answer) => answer?.code === 0,
   );
-  const answer = results.find((one) => one?.code === 0);
+  const answer = results.find((answer) => answer?.code === 0);
   return answer && (answer.facts["list"] ?? "");
 }
 

@@ -9,14 +9,14 @@ import {
   writeFileSync,
 } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Progress } from "../../../progress";
-import { cacheEntry } from "../../../toolchain/cache-entry";
-import { goBinary } from "../../../toolchain/go-binaries";
-import { ensureGoBinary, goBinaryKey } from "../../../toolchain/go-build";
-import { sha256OfTexts } from "../../../toolchain/hash";
-import { debianSources, expirySetting } from "../../../twin/debian-sources";
-import { expiryHooks } from "../../../twin/recipe";
-import { run } from "../../../twin/run";
+import type { Progress } from "#lab/progress";
+import { cacheEntry } from "#lab/toolchain/cache-entry";
+import { goBinary } from "#lab/toolchain/go-binaries";
+import { ensureGoBinary, goBinaryKey } from "#lab/toolchain/go-build";
+import { sha256OfTexts } from "#lab/toolchain/hash";
+import { debianSources, expirySetting } from "#lab/twin/debian-sources";
+import { expiryHooks } from "#lab/twin/recipe";
+import { run } from "#lab/twin/run";
 import { searchPath, writeLayout } from "../layout";
 import { type ApplicationRecipe, recipeFile } from "./recipe";
 

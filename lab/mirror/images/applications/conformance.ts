@@ -2,7 +2,7 @@
  * The images of Kubernetes' conformance tests. Their tags are those of test/utils/image/manifest.go in its source, and the
  * substitutes have what the tests use of the Dockerfiles in test/images.
  */
-import type { ArtifactRow } from "../../../../artifacts/catalogue";
+import type { ArtifactRow } from "#artifacts/catalogue";
 import { kubernetesTestFiles } from "./downloads";
 import type { ApplicationRecipe } from "./recipe";
 

@@ -1,11 +1,11 @@
 import { copyFileSync, mkdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { Upstream } from "../../../../artifacts/upstream";
-import { unpackCondaPackage } from "../../../toolchain/conda-forge";
-import { goBinary } from "../../../toolchain/go-binaries";
-import { goSourceFolder } from "../../../toolchain/go-build";
-import { sha256OfFile } from "../../../toolchain/hash";
-import { run } from "../../../twin/run";
+import { Upstream } from "#artifacts/upstream";
+import { unpackCondaPackage } from "#lab/toolchain/conda-forge";
+import { goBinary } from "#lab/toolchain/go-binaries";
+import { goSourceFolder } from "#lab/toolchain/go-build";
+import { sha256OfFile } from "#lab/toolchain/hash";
+import { run } from "#lab/twin/run";
 import type { Downloads } from "./recipe";
 
 /** @param list lines of a SHA-256 and a path in the repository @param folder in the image */

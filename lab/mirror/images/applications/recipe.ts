@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import { packageRoot } from "../../../paths";
+import { packageRoot } from "#lab/paths";
 import type { ImageConfig } from "../layout";
-import type { DebianRelease } from "../../../twin/recipe";
+import type { DebianRelease } from "#lab/twin/recipe";
 
 /** How to build a substitute for an application's image. */
 export interface ApplicationRecipe {

@@ -1,14 +1,14 @@
-import type { ArtifactRow } from "../../../../artifacts/catalogue";
-import { startPageImage } from "../../../../artifacts/versions";
-import { chartImages } from "../../../../components/releases/charts/images";
-import { renderedChartsIn } from "../../../../components/releases/charts/lock";
-import { taggedImage } from "../../../../inventory/image-reference";
-import { goBinary } from "../../../toolchain/go-binaries";
+import type { ArtifactRow } from "#artifacts/catalogue";
+import { startPageImage } from "#artifacts/versions";
+import { chartImages } from "#components/releases/charts/images";
+import { renderedChartsIn } from "#components/releases/charts/lock";
+import { taggedImage } from "#inventory/image-reference";
+import { goBinary } from "#lab/toolchain/go-binaries";
 import { searchPath } from "../layout";
 import { conformanceRecipes } from "./conformance";
 import { condaPackages, jars, wheels } from "./downloads";
 import type { ApplicationRecipe } from "./recipe";
-import { TESTING } from "../../../twin/recipe";
+import { TESTING } from "#lab/twin/recipe";
 
 const java = ["openjdk-21-jre-headless", "kcat"];
 const python = ["python3", "python3-pymysql", "libstdc++6"];

@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { OperationCall } from "../../../../provider/grpc/handlers";
+import type { OperationCall } from "#provider/grpc/handlers";
 import { ApiError, type ClusterApi } from "../cluster-api";
 import type { Manifest } from "./manifest";
 import type { ObjectClient } from "./object-client";

@@ -11,10 +11,10 @@ export function equivalent(old: unknown, now: unknown): boolean {
   if (typeof old === "number" || typeof now === "number") {
     return String(old) === String(now);
   }
-  const [one, other] = [quantity(old), quantity(now)];
-  if (one === undefined || other === undefined) return false;
+  const [left, right] = [quantity(old), quantity(now)];
+  if (left === undefined || right === undefined) return false;
   // "700m" is 0.7000000000000001 in floating point.
-  return Math.abs(one - other) <= 1e-12 * Math.abs(one);
+  return Math.abs(left - right) <= 1e-12 * Math.abs(left);
 }
 
 function isEmpty(value: unknown): boolean {

@@ -22,11 +22,11 @@ function isTakenOver({ manager, operation, subresource }: ManagedFields): boolea
 
 function union(a: Fields, b: Fields): Fields {
   const merged = { ...a, ...b };
-  for (const [key, one] of Object.entries(a)) {
+  for (const [key, value] of Object.entries(a)) {
     const other = b[key];
     if (other === undefined) continue;
-    const leaves = [one, other].filter((node) => Object.keys(node).length === 0);
-    merged[key] = { ...(leaves.length === 1 && { ".": {} }), ...union(one, other) };
+    const leaves = [value, other].filter((node) => Object.keys(node).length === 0);
+    merged[key] = { ...(leaves.length === 1 && { ".": {} }), ...union(value, other) };
   }
   return merged;
 }

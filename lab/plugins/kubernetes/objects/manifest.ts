@@ -1,4 +1,4 @@
-import type { Properties } from "../../../../provider/grpc/wire";
+import type { Properties } from "#provider/grpc/wire";
 
 /** A Kubernetes object as JSON. */
 export interface Manifest extends Record<string, unknown> {

@@ -1,6 +1,6 @@
-import type { CheckAnswer, CheckCall, CheckFailure } from "../../../../provider/grpc/handlers";
-import { isUnknown } from "../../../../provider/grpc/sentinels";
-import type { Properties } from "../../../../provider/grpc/wire";
+import type { CheckAnswer, CheckCall, CheckFailure } from "#provider/grpc/handlers";
+import { isUnknown } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import { isMap } from "./manifest";
 import { isClusterScoped, type ObjectKind } from "./tokens";
 

@@ -62,7 +62,9 @@ export class ObjectClient {
 
   private async discover(group: string, kind: string): Promise<Discovered | undefined> {
     const find = () =>
-      this.known.get(group)?.find((one) => one.kind === kind && !one.name.includes("/"));
+      this.known
+        .get(group)
+        ?.find((resource) => resource.kind === kind && !resource.name.includes("/"));
     if (find() === undefined) {
       const request =
         this.pending.get(group) ??

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import { detailedDiff } from "../../../../provider/grpc/detailed-diff";
+import { detailedDiff } from "#provider/grpc/detailed-diff";
 import type {
   CheckCall,
   CreateAnswer,
@@ -12,10 +12,10 @@ import type {
   ReadCall,
   UpdateAnswer,
   UpdateCall,
-} from "../../../../provider/grpc/handlers";
-import { InitFailedError } from "../../../../provider/grpc/init-failed-error";
-import { containsUnknown } from "../../../../provider/grpc/sentinels";
-import type { Properties } from "../../../../provider/grpc/wire";
+} from "#provider/grpc/handlers";
+import { InitFailedError } from "#provider/grpc/init-failed-error";
+import { containsUnknown } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import type { StandInResource } from "../../stand-in";
 import type { Cluster } from "../cluster";
 import { ApiError } from "../cluster-api";

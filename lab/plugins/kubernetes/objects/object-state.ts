@@ -1,5 +1,5 @@
-import { secret } from "../../../../provider/grpc/sentinels";
-import type { Properties } from "../../../../provider/grpc/wire";
+import { secret } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import { fromManifest, STATE, type Manifest } from "./manifest";
 
 /** The state of a live object: the object itself and, under hidden names, what the next run needs. */

@@ -1,6 +1,6 @@
-import { secret, UNKNOWN } from "../../../../provider/grpc/sentinels";
-import type { Properties } from "../../../../provider/grpc/wire";
-import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
+import { secret, UNKNOWN } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import { isMap } from "../objects/manifest";
 import { DEFAULT_TIMEOUT_SECONDS, type ReleaseInputs } from "./helm-command";
 import { mergeMaps, withZeros } from "./release-check";

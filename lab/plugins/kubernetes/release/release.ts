@@ -1,5 +1,5 @@
-import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
-import { detailedDiff } from "../../../../provider/grpc/detailed-diff";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import { detailedDiff } from "#provider/grpc/detailed-diff";
 import type {
   CreateAnswer,
   CreateCall,
@@ -8,10 +8,10 @@ import type {
   OperationCall,
   ReadAnswer,
   ReadCall,
-} from "../../../../provider/grpc/handlers";
-import { InitFailedError } from "../../../../provider/grpc/init-failed-error";
-import { secret } from "../../../../provider/grpc/sentinels";
-import type { Properties } from "../../../../provider/grpc/wire";
+} from "#provider/grpc/handlers";
+import { InitFailedError } from "#provider/grpc/init-failed-error";
+import { secret } from "#provider/grpc/sentinels";
+import type { Properties } from "#provider/grpc/wire";
 import type { StandInResource } from "../../stand-in";
 import type { Cluster } from "../cluster";
 import { withoutIgnored } from "../ignored";
@@ -162,4 +162,4 @@ export class ReleaseResource implements StandInResource {
 
 /** The original computes a JSON patch, for which a null differs from an absent value. */
 const withVisibleNulls = (values: unknown): unknown =>
-  JSON.parse(JSON.stringify(values, (_, one: unknown) => (one === null ? "\0null" : one)));
+  JSON.parse(JSON.stringify(values, (_, inner: unknown) => (inner === null ? "\0null" : inner)));

@@ -3,7 +3,7 @@ import {
   listRevisions,
   storedRelease,
   type StoredRelease,
-} from "../../../../components/kubernetes/live/api/helm-records";
+} from "#components/kubernetes/live/api/helm-records";
 import type { ClusterApi } from "../cluster-api";
 
 /** Reads Helm's records, and the objects that belong to them, through the cluster's API. */

@@ -1,8 +1,8 @@
 import * as pulumi from "@pulumi/pulumi";
-import type { ManagedHost } from "../../../../components/host/managed-host";
-import { sharedFilesOf } from "../../../../components/shared-files";
-import type { Site } from "../../../../inventory/site";
-import { File } from "../../../../provider/kinds/file/resource";
+import type { ManagedHost } from "#components/host/managed-host";
+import { sharedFilesOf } from "#components/shared-files";
+import type { Site } from "#inventory/site";
+import { File } from "#provider/kinds/file/resource";
 
 export interface BannerArgs {
   /** The compiler knows the section of a layer that is really in the list. */

@@ -1,4 +1,4 @@
-import type { PreparationOf } from "../../../../components/layer";
+import type { PreparationOf } from "#components/layer";
 
 export const prepareBanner: PreparationOf = (site) => {
   const { banner } = site as { readonly banner?: { readonly text: string } };

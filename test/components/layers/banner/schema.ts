@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { text } from "../../../../inventory/schema/texts";
-import { section } from "../../../../inventory/sections";
+import { text } from "#inventory/schema/texts";
+import { section } from "#inventory/sections";
 
 const line = text((value) => (value.includes("\n") ? "has several lines; write one" : undefined));
 

@@ -1,6 +1,6 @@
-import { type LayerValidation, type Listener, tcp } from "../../../../inventory/validate/contract";
-import type { Draft } from "../../../../inventory/draft";
-import type { Finding } from "../../../../inventory/fault";
+import { type LayerValidation, type Listener, tcp } from "#inventory/validate/contract";
+import type { Draft } from "#inventory/draft";
+import type { Finding } from "#inventory/fault";
 
 function bannerFindings({ inventory }: Draft): Finding[] {
   const banner = (inventory as { readonly banner?: { readonly text?: string } }).banner;

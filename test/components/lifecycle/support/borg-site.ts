@@ -1,7 +1,7 @@
 import { appendFileSync } from "node:fs";
-import { restore } from "../../../../commands/restore/restore";
-import { renderBackupScript } from "../../../../components/backups/render";
-import type { BackupMode } from "../../../../components/backups/schema";
+import { restore } from "#commands/restore/restore";
+import { renderBackupScript } from "#components/backups/render";
+import type { BackupMode } from "#components/backups/schema";
 import type { Call } from "./simulated-host";
 import { SimulatedSite } from "./simulated-site";
 

@@ -1,6 +1,6 @@
 import { appendFileSync, existsSync } from "node:fs";
 import { expect } from "vitest";
-import { rows } from "../../../../provider/text";
+import { rows } from "#provider/text";
 import { SimulatedBorg } from "./simulated-borg";
 import { type Actor, type Call, frozen } from "./simulated-host";
 import { type Images, SimulatedSite } from "./simulated-site";
@@ -63,12 +63,12 @@ export class Sequence {
   constructor() {
     const { site, cluster } = this;
     const hasFolders = () =>
-      ["db", "files"].every((one) => existsSync(`${site.root}/${this.file(one)}`));
+      ["db", "files"].every((volume) => existsSync(`${site.root}/${this.file(volume)}`));
     const isBad = () => cluster.images.migrate.includes("bad");
     cluster.isReady = () => hasFolders() && !isBad();
     cluster.onStart = () => {
       const { migrate } = cluster.images;
-      if (![this.worked, this.workedBefore].some((one) => one.migrate === migrate))
+      if (![this.worked, this.workedBefore].some((images) => images.migrate === migrate))
         this.attempts.push(migrate);
       if (isBad() && hasFolders()) this.append(this.file("db", "damage"), migrate);
     };
@@ -156,7 +156,7 @@ export class Sequence {
     this.log.push(`${operation} ends: ${error ?? actor.lines.at(-1)}`);
     if (error !== undefined)
       this.expect(
-        expectedErrors.some((one) => one.test(error)),
+        expectedErrors.some((pattern) => pattern.test(error)),
         "an expected error",
       ).toBe(true);
     else if (operation === "rollback" && !this.changers.includes(actor))
@@ -199,7 +199,7 @@ export class Sequence {
         rule,
       ).toContainEqual(images);
       this.expect(
-        this.rowsOf("db", "damage").filter((one) => this.attempts.includes(one)),
+        this.rowsOf("db", "damage").filter((row) => this.attempts.includes(row)),
         rule,
       ).toEqual([]);
       [this.worked, this.workedBefore, this.attempts] = [images, images, []];

@@ -16,22 +16,24 @@ export class SimulatedBorg {
   /** @returns shell text */
   run([action, ...args]: readonly string[], folder: string): string {
     const option = (name: string) => (args.includes(name) ? args[args.indexOf(name) + 1]! : "");
-    const at = args.findIndex((one) => one.includes("::"));
+    const at = args.findIndex((argument) => argument.includes("::"));
     const [name, rest] = [args[at]?.split("::")[1], args.slice(at + 1)];
     if (action === "delete") {
-      this.archives = this.archives.filter((one) => ![name, ...rest].includes(one.name));
+      this.archives = this.archives.filter((archive) => ![name, ...rest].includes(archive.name));
       return "";
     }
     if (option("--format") === "{comment}")
-      return printing(this.archives.find((one) => one.name === option("--glob-archives"))!.comment);
+      return printing(
+        this.archives.find((archive) => archive.name === option("--glob-archives"))!.comment,
+      );
     if (name === undefined) {
-      const archives = this.archives.map((one) => ({
-        name: one.name,
-        start: one.name.split("@")[2],
+      const archives = this.archives.map((archive) => ({
+        name: archive.name,
+        start: archive.name.split("@")[2],
       }));
       return action === "list" ? printing({ archives, repository: { id: "0123abcd" } }) : "";
     }
-    const archive = this.archives.find((one) => one.name === name);
+    const archive = this.archives.find((archive) => archive.name === name);
     if (action === "create") {
       if (archive) return failing(`Archive ${name} already exists`, 2);
       const paths = rest.flatMap((path) =>

@@ -1,5 +1,5 @@
 import { appendFileSync, writeFileSync } from "node:fs";
-import { quote } from "../../../../provider/shell-file";
+import { quote } from "#provider/shell-file";
 
 /** Shell text with which a simulated command ends. */
 export const printing = (value: unknown) =>

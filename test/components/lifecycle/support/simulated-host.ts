@@ -9,18 +9,18 @@ import {
   healScriptPath,
   releaseSettingsPath,
   releasesScriptPath,
-} from "../../../../components/backups/live/places";
-import { planReleaseBackups } from "../../../../components/backups/plan-releases";
-import { clockScript, healScript } from "../../../../components/backups/render";
-import { renderReleaseFiles } from "../../../../components/backups/render-releases";
-import type { Site } from "../../../../inventory/site";
-import type { HostAccess } from "../../../../provider/access";
-import type { Answer, RunOptions, Script, Session } from "../../../../provider/kind";
-import { answerOf } from "../../../../provider/ssh/answer";
-import { RemoteError } from "../../../../provider/ssh/errors";
-import { FrameReader } from "../../../../provider/ssh/frame-reader";
-import { renderRun } from "../../../../provider/ssh/script";
-import { access } from "../../../provider/support/world";
+} from "#components/backups/live/places";
+import { planReleaseBackups } from "#components/backups/plan-releases";
+import { clockScript, healScript } from "#components/backups/render";
+import { renderReleaseFiles } from "#components/backups/render-releases";
+import type { Site } from "#inventory/site";
+import type { HostAccess } from "#provider/access";
+import type { Answer, RunOptions, Script, Session } from "#provider/kind";
+import { answerOf } from "#provider/ssh/answer";
+import { RemoteError } from "#provider/ssh/errors";
+import { FrameReader } from "#provider/ssh/frame-reader";
+import { renderRun } from "#provider/ssh/script";
+import { access } from "#test/provider/support/world";
 import { StandInHost } from "../../kubernetes/stand-in-host";
 import { failing, SimulatedCluster } from "./simulated-cluster";
 

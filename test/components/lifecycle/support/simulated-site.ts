@@ -1,20 +1,20 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { backUpRelease } from "../../../../commands/backup/release";
-import { move } from "../../../../commands/move/move";
-import { checkVersions } from "../../../../commands/move/prepare";
-import { restore } from "../../../../commands/restore/restore";
-import { rollback } from "../../../../commands/rollback/rollback";
-import { releasesScriptPath } from "../../../../components/backups/live/places";
-import type { BackupMode } from "../../../../components/backups/schema";
-import { planContainers } from "../../../../components/releases/containers/containers";
-import { beginUpgrade } from "../../../../components/releases/upgrade/begin";
-import { finishUpgrade } from "../../../../components/releases/upgrade/finish";
-import { versionsIn } from "../../../../components/releases/upgrade/record";
-import { planUpgrade } from "../../../../components/releases/upgrade/plan";
-import { imagesOf, sameVersions } from "../../../../components/releases/upgrade/versions";
-import { volumesDefaults } from "../../../../components/volumes/schema";
-import type { Site } from "../../../../inventory/site";
-import { nodes, smallSite } from "../../../support/site";
+import { backUpRelease } from "#commands/backup/release";
+import { move } from "#commands/move/move";
+import { checkVersions } from "#commands/move/prepare";
+import { restore } from "#commands/restore/restore";
+import { rollback } from "#commands/rollback/rollback";
+import { releasesScriptPath } from "#components/backups/live/places";
+import type { BackupMode } from "#components/backups/schema";
+import { planContainers } from "#components/releases/containers/containers";
+import { beginUpgrade } from "#components/releases/upgrade/begin";
+import { finishUpgrade } from "#components/releases/upgrade/finish";
+import { versionsIn } from "#components/releases/upgrade/record";
+import { planUpgrade } from "#components/releases/upgrade/plan";
+import { imagesOf, sameVersions } from "#components/releases/upgrade/versions";
+import { volumesDefaults } from "#components/volumes/schema";
+import type { Site } from "#inventory/site";
+import { nodes, smallSite } from "#test/support/site";
 import type { SimulatedCluster } from "./simulated-cluster";
 import { type Actor, SimulatedHost } from "./simulated-host";
 
@@ -157,7 +157,7 @@ export class SimulatedSite extends SimulatedHost {
       await this.step(actor, "repair");
       const pending = found.info.status === "pending-upgrade" && cluster.revisions.pop();
       const isReplaced = [found, cluster.stored()].some(
-        (one) => !sameVersions(versionsIn(one), declared.images),
+        (revision) => !sameVersions(versionsIn(revision), declared.images),
       );
       if (!isReplaced && cluster.stored().info.status === "deployed") cluster.scale(2);
       if (pending) cluster.revisions.push({ ...pending, status: "failed" });

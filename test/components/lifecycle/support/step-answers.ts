@@ -1,5 +1,5 @@
-import type { StepRequest } from "../../../../components/lifecycle/steps";
-import type { Answer, RunOptions, Script } from "../../../../provider/kind";
+import type { StepRequest } from "#components/lifecycle/steps";
+import type { Answer, RunOptions, Script } from "#provider/kind";
 
 /** The step of the Python package that a script runs, if it does. */
 export const stepOf = ({ text }: Script, options?: RunOptions) =>

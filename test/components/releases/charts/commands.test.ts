@@ -3,20 +3,17 @@ import { execFile, execFileSync } from "node:child_process";
 import { copyFileSync, readFileSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { sha256Of } from "../../../../artifacts/charts";
-import { findHelm, helmRelease, installHelm } from "../../../../artifacts/helm";
-import { renderedChartsIn } from "../../../../components/releases/charts/lock";
-import {
-  applicationRecipes,
-  chartImagesIn,
-} from "../../../../lab/mirror/images/applications/recipes";
-import { packageRoot } from "../../../../lab/paths";
-import { chartYaml, crd, deployment, writeFolder } from "../../../support/charts";
-import { has } from "../../../support/prerequisites";
-import { PrivateRegistry } from "../../../support/private-registry";
-import { stackDocument } from "../../../support/stacks";
-import { cachedTool } from "../../../support/toolchain";
-import { VersionsProject } from "../../../support/versions-project";
+import { sha256Of } from "#artifacts/charts";
+import { findHelm, helmRelease, installHelm } from "#artifacts/helm";
+import { renderedChartsIn } from "#components/releases/charts/lock";
+import { applicationRecipes, chartImagesIn } from "#lab/mirror/images/applications/recipes";
+import { packageRoot } from "#lab/paths";
+import { chartYaml, crd, deployment, writeFolder } from "#test/support/charts";
+import { has } from "#test/support/prerequisites";
+import { PrivateRegistry } from "#test/support/private-registry";
+import { stackDocument } from "#test/support/stacks";
+import { cachedTool } from "#test/support/toolchain";
+import { VersionsProject } from "#test/support/versions-project";
 
 describe.runIf(has("helm", "registry"))("charts", () => {
   let registry: PrivateRegistry;
@@ -94,7 +91,7 @@ describe.runIf(has("helm", "registry"))("charts", () => {
       "Chart.yaml": { ...chartYaml("operator")["Chart.yaml"], dependencies },
       "values.yaml": { withUnused: false },
       "crds/two.yaml": [crd("Apple", []), crd("Pear", [])]
-        .map((one) => `---\n${JSON.stringify(one)}\n`)
+        .map((definition) => `---\n${JSON.stringify(definition)}\n`)
         .join(""),
       "templates/crds/plum.yaml": crd("Plum", []),
       "charts/unused/Chart.yaml": chartYaml("unused")["Chart.yaml"],

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { planPolicies } from "../../../../components/network-policies/plan";
-import { planEdits } from "../../../../components/releases/charts/plan";
-import { postRender } from "../../../../components/releases/charts/post-render";
-import { deployment } from "../../../support/charts";
+import { planPolicies } from "#components/network-policies/plan";
+import { planEdits } from "#components/releases/charts/plan";
+import { postRender } from "#components/releases/charts/post-render";
+import { deployment } from "#test/support/charts";
 import { siteWith } from "./rendered-site";
 
 const workload = deployment("wiki", "wiki:1");

@@ -1,14 +1,11 @@
 /** A chart's ways around a login. That Traefik asks for it is shown in test/lab/network/isolation. */
 import { expect, test } from "vitest";
-import { planExposure } from "../../../../components/exposure";
-import { factsOf } from "../../../../components/releases/charts/facts";
-import { planEdits } from "../../../../components/releases/charts/plan";
-import { postRender } from "../../../../components/releases/charts/post-render";
-import {
-  renderingFaults,
-  renderingWarnings,
-} from "../../../../components/releases/charts/validate";
-import type { Released } from "../../../../components/releases/live/manifest";
+import { planExposure } from "#components/exposure";
+import { factsOf } from "#components/releases/charts/facts";
+import { planEdits } from "#components/releases/charts/plan";
+import { postRender } from "#components/releases/charts/post-render";
+import { renderingFaults, renderingWarnings } from "#components/releases/charts/validate";
+import type { Released } from "#components/releases/live/manifest";
 import { siteWith } from "./rendered-site";
 
 const sources = { catalogue: [], lock: [] };
@@ -33,7 +30,7 @@ function examined(object: Released, release: object = { page }) {
   const web = { domain: "example.org", certificates: "letsencrypt", from: "home", users: ["me"] };
   const objects = [...services, object];
   const site = siteWith(objects, release, { web });
-  const manifest = objects.map((one) => JSON.stringify(one)).join("\n---\n");
+  const manifest = objects.map((object) => JSON.stringify(object)).join("\n---\n");
   return {
     middlewares: /middlewares":"(.*?)"/.exec(
       postRender(manifest, planEdits(site, sources, site.releases[0]!)),

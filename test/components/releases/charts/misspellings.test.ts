@@ -4,13 +4,13 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { withRenderedCharts } from "../../../../components/releases/charts/prerender";
-import { renderingFaults } from "../../../../components/releases/charts/validate";
-import { everyArtifact } from "../../../support/artifacts";
-import { chartInventory, chartYaml, writeFolder } from "../../../support/charts";
-import { has } from "../../../support/prerequisites";
-import { siteOf } from "../../../support/stacks";
-import { cachedTool } from "../../../support/toolchain";
+import { withRenderedCharts } from "#components/releases/charts/prerender";
+import { renderingFaults } from "#components/releases/charts/validate";
+import { everyArtifact } from "#test/support/artifacts";
+import { chartInventory, chartYaml, writeFolder } from "#test/support/charts";
+import { has } from "#test/support/prerequisites";
+import { siteOf } from "#test/support/stacks";
+import { cachedTool } from "#test/support/toolchain";
 
 const wikiTemplate = `
 apiVersion: v1

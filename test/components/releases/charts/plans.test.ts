@@ -1,23 +1,20 @@
 /** What follows from a chart's objects. test/components/releases/charts/commands has Helm render them. */
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import type { LockRow } from "../../../../artifacts/lock";
-import { planChartPins } from "../../../../commands/rollback/plan";
-import { planDns } from "../../../../components/dns/plan";
-import { planExposure } from "../../../../components/exposure";
-import type { StoredRelease } from "../../../../components/kubernetes/live/api/helm-records";
-import { scrapedContainers } from "../../../../components/monitoring/targets";
-import { factsOf } from "../../../../components/releases/charts/facts";
-import { pinsOf, pullsOf } from "../../../../components/releases/charts/images";
-import {
-  renderingFaults,
-  renderingWarnings,
-} from "../../../../components/releases/charts/validate";
-import { hasClaims } from "../../../../components/releases/upgrade/record";
-import { planWeb, webAppUrls } from "../../../../components/web/plan";
-import { outsideApps } from "../../../../components/web/render";
-import { chartInventory, crd, deployment } from "../../../support/charts";
-import { hostKey } from "../../../support/stacks";
+import type { LockRow } from "#artifacts/lock";
+import { planChartPins } from "#commands/rollback/plan";
+import { planDns } from "#components/dns/plan";
+import { planExposure } from "#components/exposure";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import { scrapedContainers } from "#components/monitoring/targets";
+import { factsOf } from "#components/releases/charts/facts";
+import { pinsOf, pullsOf } from "#components/releases/charts/images";
+import { renderingFaults, renderingWarnings } from "#components/releases/charts/validate";
+import { hasClaims } from "#components/releases/upgrade/record";
+import { planWeb, webAppUrls } from "#components/web/plan";
+import { outsideApps } from "#components/web/render";
+import { chartInventory, crd, deployment } from "#test/support/charts";
+import { hostKey } from "#test/support/stacks";
 import { siteWith } from "./rendered-site";
 
 const locked = (...lock: LockRow[]) => ({ catalogue: [], lock });
@@ -143,11 +140,9 @@ test("an operator's database is named as uncovered, and neither it nor the opera
     { volumes: [{ name: "a", persistentVolumeClaim: { claimName: "photos" } }] },
   );
   const objects = [database, crd("Cluster", ["persistentVolumeClaim"]), mounting];
-  expect(objects.map((one) => hasClaims({ manifest: stringify(one) } as StoredRelease))).toEqual([
-    false,
-    false,
-    true,
-  ]);
+  expect(
+    objects.map((object) => hasClaims({ manifest: stringify(object) } as StoredRelease)),
+  ).toEqual([false, false, true]);
 });
 
 test("`metrics` leads from a Service to its pods' port", () => {

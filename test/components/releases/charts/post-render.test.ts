@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parseAllDocuments } from "yaml";
-import { postRender } from "../../../../components/releases/charts/post-render";
+import { postRender } from "#components/releases/charts/post-render";
 
 test("only the images of containers are pinned, except in a Job, and all other text stays", () => {
   const manifest = (plain: string, block: string) => `kind: ConfigMap
@@ -48,7 +48,7 @@ test.each([
   "an Ingress for %s is Traefik's, unless it is for another controller of the site",
   (from, middlewares) => {
     const text = postRender(ingresses, { pins: {}, ingress: { from, otherClasses: ["vpn"] } });
-    expect([...parseAllDocuments(text)].map((one) => one.toJS() as unknown)).toEqual([
+    expect([...parseAllDocuments(text)].map((document) => document.toJS() as unknown)).toEqual([
       {
         kind: "Ingress",
         metadata: {

@@ -1,8 +1,8 @@
-import { factsOf } from "../../../../components/releases/charts/facts";
-import type { Released } from "../../../../components/releases/live/manifest";
-import type { Site } from "../../../../inventory/site";
-import { chartInventory } from "../../../support/charts";
-import { siteOf } from "../../../support/stacks";
+import { factsOf } from "#components/releases/charts/facts";
+import type { Released } from "#components/releases/live/manifest";
+import type { Site } from "#inventory/site";
+import { chartInventory } from "#test/support/charts";
+import { siteOf } from "#test/support/stacks";
 
 /** A site whose release `wiki` is a chart that renders these objects. */
 export function siteWith(
@@ -15,5 +15,5 @@ export function siteWith(
     source: { path: "", kubeVersion: "", apiVersions: [] },
     facts: factsOf(objects, [], []),
   };
-  return { ...site, releases: site.releases.map((one) => ({ ...one, rendering })) };
+  return { ...site, releases: site.releases.map((release) => ({ ...release, rendering })) };
 }

@@ -1,13 +1,13 @@
 /** The pure rules of a chart's update. test/lab/applications/chart-changes applies them. */
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { objectChanges } from "../../../../components/releases/charts/changes";
-import { allowsDefinitions } from "../../../../components/releases/charts/kinds";
-import { isCustomResource } from "../../../../components/releases/charts/objects";
-import { postRender } from "../../../../components/releases/charts/post-render";
-import { staleWorkloads } from "../../../../components/releases/charts/restarts";
-import type { Released } from "../../../../components/releases/live/manifest";
-import { deployment } from "../../../support/charts";
+import { objectChanges } from "#components/releases/charts/changes";
+import { allowsDefinitions } from "#components/releases/charts/kinds";
+import { isCustomResource } from "#components/releases/charts/objects";
+import { postRender } from "#components/releases/charts/post-render";
+import { staleWorkloads } from "#components/releases/charts/restarts";
+import type { Released } from "#components/releases/live/manifest";
+import { deployment } from "#test/support/charts";
 
 const object = (kind: string, fields: object = {}, apiVersion = "v1") =>
   ({ apiVersion, kind, metadata: { name: "wiki" }, ...fields }) as Released;

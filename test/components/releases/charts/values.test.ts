@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { layers } from "../../../../components/layers";
-import { readSite } from "../../../../inventory/read";
-import { chartInventory } from "../../../support/charts";
-import { recordingOf } from "../../../support/stacks";
+import { layers } from "#components/layers";
+import { readSite } from "#inventory/read";
+import { chartInventory } from "#test/support/charts";
+import { recordingOf } from "#test/support/stacks";
 
 function read(
   release: object,
@@ -83,5 +83,7 @@ test("`timeout` is Helm's", async () => {
   const graph = await recordingOf(
     chartInventory({ wiki: { chart: "charts/visits", timeout: "15m" } }),
   );
-  expect(graph.one("kubernetes:helm.sh/v3:Release", "releases-wiki").inputs["timeout"]).toBe(900);
+  expect(graph.lookUp("kubernetes:helm.sh/v3:Release", "releases-wiki").inputs["timeout"]).toBe(
+    900,
+  );
 });

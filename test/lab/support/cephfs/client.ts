@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
-import { quote, shellFile } from "../../../../provider/shell-file";
+import { quote, shellFile } from "#provider/shell-file";
 
 /** A process on a host that works with files, and can keep them open. */
 export interface FileClient {

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
-import { applicationRecipes } from "../../../../lab/mirror/images/applications/recipes";
-import { quote, shellFile } from "../../../../provider/shell-file";
+import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
+import { quote, shellFile } from "#provider/shell-file";
 import { book } from "../data-site";
 import type { LabSite } from "../site";
 

@@ -71,13 +71,13 @@ async function driverOf(machine: Mounter): Promise<keyof typeof documentedLimits
 }
 
 /** A client on each machine, in a folder that is removed after the test. */
-async function clientsOn(one: Mounter, other: Mounter): Promise<[FileClient, FileClient]> {
+async function clientsOn(mounter: Mounter, other: Mounter): Promise<[FileClient, FileClient]> {
   const folder = `/srv/home/consistency-${randomUUID()}`;
-  const first = startClient(await one.login(), folder);
+  const first = startClient(await mounter.login(), folder);
   const second = startClient(await other.login(), folder);
   onTestFinished(async () => {
     await Promise.all([first.end(), second.end()]);
-    await one.sh(`rm -r ${folder}`);
+    await mounter.sh(`rm -r ${folder}`);
   });
   return [first, second];
 }

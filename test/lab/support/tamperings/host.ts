@@ -128,7 +128,7 @@ export const hostTamperings: readonly Tampering[] = [
       row(
         "croft:host:Files",
         "node1",
-        ...["content", "mode", "owner"].map((it) => `${chrony}.${it}`),
+        ...["content", "mode", "owner"].map((field) => `${chrony}.${field}`),
       ),
     ],
     proof: { command: "stat -c '%U:%G %a' /etc/chrony/chrony.conf", prints: "root:root 644" },

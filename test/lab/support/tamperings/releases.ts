@@ -3,7 +3,7 @@ import { haproxy } from "./balancer";
 
 const objects = "croft:releases:ReleaseObjects";
 const differences = (...of: readonly string[]) =>
-  row(objects, "releases-visits", ...of.map((one) => `differences["${one}"]`));
+  row(objects, "releases-visits", ...of.map((field) => `differences["${field}"]`));
 
 const release = (...fields: readonly string[]) =>
   row("kubernetes:helm.sh/v3:Release", "releases-visits", ...fields);

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "yaml";
-import { projectRoot } from "../../../../lab/paths";
+import { projectRoot } from "#lab/paths";
 import { gone, row, type Tampering } from "../tampering";
 
 const artifact = "croft:host:Artifact";

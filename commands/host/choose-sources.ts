@@ -6,7 +6,7 @@ import { isWithin } from "../../inventory/validate/mounts";
 import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { DataPlan } from "./journal";
-import { decides } from "../questions";
+import { confirm } from "../questions";
 import { type HostVolume, isCopiedWith, labelOf, sourceOf, type Transfer } from "./transfers";
 
 /** What a folder has. `unfinished` is what an interrupted copy, restore, move or import has left. */
@@ -30,7 +30,7 @@ type Context = Dialogue & { readonly site: Site };
 const unchanged = "Nothing was changed.";
 
 /** @throws UsageError if the owner wants to correct something first, or cannot be asked */
-export async function judge(
+export async function chooseSources(
   transfers: readonly Transfer[],
   findings: Findings,
   context: Context,
@@ -53,7 +53,7 @@ export async function judge(
         isWithin(transfer.folder, outer.folder),
     );
     const destination = isSetAside ? "missing" : findings.destination(transfer);
-    const verdict = await judgeOne(transfer, destination, findings, context);
+    const verdict = await chooseSource(transfer, destination, findings, context);
     verdicts.set(labelOf(transfer), verdict);
     if (verdict !== "copy" || isInCopy) continue;
     if (findings.source(transfer) === "file")
@@ -85,7 +85,7 @@ export async function judge(
 
 const hasData = (content: Content | undefined) => content === "files" || content === "file";
 
-async function judgeOne(
+async function chooseSource(
   transfer: Transfer,
   destination: Content,
   findings: Findings,
@@ -97,7 +97,7 @@ async function judgeOne(
     const hasDisk = diskOf(transfer) === undefined || !findings.fallsOnSystemDisk(transfer);
     return source === "files" && isFree && hasDisk ? "copy" : "skip";
   }
-  if (hasData(destination) && (await keeps(transfer, source, context))) return "keep";
+  if (hasData(destination) && (await confirmKeeping(transfer, source, context))) return "keep";
   if (source === "files" || source === "file") return "copy";
   if (transfer.kind === "backups") await confirmEmptyRepositories(transfer, source, context);
   if (source === undefined || transfer.kind === "backups") return "restore";
@@ -107,12 +107,12 @@ async function judgeOne(
   // A claim that has been in use has a folder, unless its disk is missing.
   const isExpected = transfer.claim !== undefined && !("isNew" in transfer);
   if (source === "missing" && !isInBackup && !isExpected) return "skip";
-  let situation = describeDoubt(transfer, source, isInBackup);
+  let situation = describeDoubtfulSource(transfer, source, isInBackup);
   if (isInBackup) {
-    if (await decides(context, situation, "Restore it from its backup?")) return "restore";
+    if (await confirm(context, situation, "Restore it from its backup?")) return "restore";
     situation = "The other choice is an empty folder.";
   }
-  if (await decides(context, situation, "Start it empty?")) return "empty";
+  if (await confirm(context, situation, "Start it empty?")) return "empty";
   throw new UsageError(unchanged);
 }
 
@@ -123,7 +123,11 @@ const states = {
   unfinished: "is half written",
 };
 
-function describeDoubt(transfer: Transfer, source: keyof typeof states, isInBackup: boolean) {
+function describeDoubtfulSource(
+  transfer: Transfer,
+  source: keyof typeof states,
+  isInBackup: boolean,
+) {
   const owner = transfer.kind === "volume" ? `of ${transfer.release}` : "of the NFS export";
   const advice =
     source === "unfinished"
@@ -136,14 +140,14 @@ function describeDoubt(transfer: Transfer, source: keyof typeof states, isInBack
 }
 
 /** Whether the files stay that the new machine has there. */
-async function keeps(
+async function confirmKeeping(
   transfer: Transfer,
   source: Content | undefined,
   context: Context,
 ): Promise<boolean> {
   if (transfer.kind !== "volume") {
     const situation = `Both machines have files in ${transfer.folder}. Unless you keep those of the new one, they are set aside.`;
-    return source !== "files" || decides(context, situation, "Keep them?");
+    return source !== "files" || confirm(context, situation, "Keep them?");
   }
   const { release, name } = transfer;
   const volume = volumeNamed(context.site, { name: release }, name);
@@ -156,7 +160,7 @@ async function keeps(
   const otherwise = hasData(source)
     ? "those of the former machine"
     : "those of the backup, if there is one";
-  return decides(
+  return confirm(
     context,
     `The new machine has data of ${release} already, in ${labelOf(transfer)}.${former} Unless you keep them, they are set aside for ${otherwise}.`,
     `Start ${release} on these data?`,
@@ -178,7 +182,7 @@ export async function confirmEmptyRepositories(
     (planCopy(context.site)
       ? "the copy in the bucket has the earlier backups."
       : "all earlier backups are lost.");
-  if (!(await decides(context, situation, "Go on with empty repositories?")))
+  if (!(await confirm(context, situation, "Go on with empty repositories?")))
     throw new UsageError(unchanged);
 }
 
@@ -200,7 +204,7 @@ async function confirmSystemDisks(
     const situation =
       `${disk} is the \`disk\` of volumes, but on the new machine it is a folder of the system disk. If there is such a disk, ` +
       "mount it, list it in /etc/fstab, and run this again.";
-    if (!(await decides(context, situation, "Put these volumes on the system disk?")))
+    if (!(await confirm(context, situation, "Put these volumes on the system disk?")))
       throw new UsageError(unchanged);
   }
 }

@@ -1,8 +1,8 @@
 /** When the wait for a release ends. */
 import { expect, test } from "vitest";
-import type { Pod } from "../../../components/kubernetes/live/pods/pod";
-import { findingsOf } from "../../../components/releases/diagnosis/findings";
-import { Outlook } from "../../../components/releases/kinds/release-check/outlook";
+import type { Pod } from "#components/kubernetes/live/pods/pod";
+import { findingsOf } from "#components/releases/diagnosis/findings";
+import { Readiness } from "#components/releases/kinds/release-check/readiness";
 import { exited, podOf, probed, ready, running, timeAt, waiting } from "./pod-states";
 
 type Moment = readonly [
@@ -12,12 +12,12 @@ type Moment = readonly [
 ];
 
 function outcomes(...moments: Moment[]): string[] {
-  const outlook = new Outlook();
+  const readiness = new Readiness();
   return moments.map(([second, pods, more = {}]) => {
     const { isOtherStarting = false, isStopping = false, neighbours = [] } = more;
     const findings = pods.flatMap((pod) => findingsOf(pod, []));
     const rollout = { pods, missing: [], failures: [], blocking: [], neighbours, isStopping };
-    return outlook.judge(rollout, findings, isOtherStarting, timeAt(second)).outcome;
+    return readiness.assess(rollout, findings, isOtherStarting, timeAt(second)).outcome;
   });
 }
 

@@ -1,5 +1,5 @@
-import { databaseAt } from "../../../volumes/database-folders";
-import { containersOf, isReady, type Pod } from "../../../kubernetes/live/pods/pod";
+import { databaseAt } from "#components/volumes/database-folders";
+import { containersOf, isReady, type Pod } from "#components/kubernetes/live/pods/pod";
 import { hasFailed } from "../../diagnosis/diagnose";
 import { type Finding, findingsOf, keepsRunning, specOf } from "../../diagnosis/findings";
 import { isComplete, type Rollout } from "./rollout";
@@ -13,14 +13,14 @@ const certainRestarts = 2;
 /** The kubelet and the scheduler report errors that pass when their caches have caught up. */
 const stuckSeconds = 10;
 
-export interface Judgement {
+export interface Assessment {
   readonly outcome: "ready" | "waiting" | "failed";
   /** Whether it has a container that another one may be waiting for. */
   readonly isStarting: boolean;
 }
 
-/** Judges the successive states of one rollout. It reads no clock but the one that it is given. */
-export class Outlook {
+/** Assesses the successive states of one rollout. It reads no clock but the one that it is given. */
+export class Readiness {
   /** When a run of a container, or a finding, was first seen. */
   private readonly seen = new Map<string, number>();
   /** By container, the number of its last run that has overlapped the start of another one. */
@@ -30,12 +30,12 @@ export class Outlook {
    * @param isOtherStarting whether another release of this run is starting
    * @param now in milliseconds since 1970
    */
-  judge(
+  assess(
     rollout: Rollout,
     findings: readonly Finding[],
     isOtherStarting: boolean,
     now: number,
-  ): Judgement {
+  ): Assessment {
     if (rollout.failures.length > 0) return { outcome: "failed", isStarting: false };
     const unprobed = rollout.pods.flatMap((pod) => this.unprobedIn(pod, now));
     if (isComplete(rollout) && unprobed.every(({ seconds }) => seconds >= steadySeconds))
