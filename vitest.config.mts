@@ -14,7 +14,9 @@ const containing = (pattern: RegExp) =>
 /** An integration test is one that asks for a prerequisite with `has(...)` or `needs(...)`. */
 const integration = containing(/support\/prerequisites"/);
 const slow = Object.keys(slowIntegrationTests).map((name) => `test/${name}.test.ts`);
-const units = files.filter((file) => !integration.includes(file));
+/** These try every case of a kind, and need nothing but time. They run with the integration tests. */
+const sweeps = ["inventory/advice", "inventory/mutations"].map((name) => `test/${name}.test.ts`);
+const units = files.filter((file) => !integration.includes(file) && !sweeps.includes(file));
 const withoutLinux = process.platform === "linux" ? [] : units.filter(needsLinux);
 const runnable = units.filter((file) => !withoutLinux.includes(file));
 /** These replace modules, so they cannot share them with other files. */
@@ -51,7 +53,7 @@ export default defineConfig({
         resolve,
         test: {
           name: "integration",
-          include: integration.filter((file) => !slow.includes(file)),
+          include: [...integration.filter((file) => !slow.includes(file)), ...sweeps],
           ...onWorkstation,
         },
       },

@@ -1,23 +1,18 @@
 /** Generated mistakes: every slip at every place of the project's own inventories is refused at its place. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { layers } from "../../components/layers";
-import { type Path, pathText } from "../../inventory/fault";
-import { InventoryError } from "../../inventory/inventory-error";
-import { readSite } from "../../inventory/read";
+import { type Path, pathText, renderFault } from "../../inventory/fault";
 import { inventories } from "../support/stacks";
 import { faultsOf } from "./support/base";
+import { examined } from "./support/cases";
 import { type Mutation, mutated, mutationsOf, stackText } from "./support/mutations";
 
-/** An inventory's faults, with their places. */
-function faults(text: string) {
-  try {
-    readSite(layers, { inventory: { file: "site.yaml", text } });
-    return [];
-  } catch (error) {
-    if (!(error instanceof InventoryError)) throw error;
-    return error.faults;
-  }
+const answers = new Map<string, ReturnType<typeof examined>>();
+
+/** Several tests ask about each mistake, and validating it takes most of their time. */
+function answerOnce(text: string) {
+  if (!answers.has(text)) answers.set(text, examined(text));
+  return answers.get(text)!;
 }
 
 /** Whether a fault's path is the mistake's, or one below it. */
@@ -45,7 +40,7 @@ describe.each(inventories)("%s", (stack) => {
     const silent: string[] = [];
     for (const mutation of all) {
       const wrong = mutated([mutation]);
-      const found = faults(wrong);
+      const found = answerOnce(wrong).faults;
       const lines = wrong.split("\n");
       const { at } = mutation;
       const own = at && found.find(({ path }) => concerns(path, at));
@@ -75,7 +70,7 @@ describe.each(inventories)("%s", (stack) => {
       });
     fc.assert(
       fc.property(pair, ([mutation, other]) => {
-        const paths = faults(mutated([mutation, other])).map(({ path }) => path);
+        const paths = examined(mutated([mutation, other])).faults.map(({ path }) => path);
         for (const { at } of [mutation, other])
           expect(paths.some((path) => concerns(path, at!))).toBe(true);
       }),
@@ -83,3 +78,62 @@ describe.each(inventories)("%s", (stack) => {
     );
   });
 });
+
+/** What a message takes from the schema: an example, a section's fields, the choices or a range. */
+const fromSchema =
+  /(?<=like )`.*?`|(?<=one like |must be one of |must be from ).*?(?=, or remove|$)|(?<=and \} )\(.*\)/;
+
+/** What differs from place to place besides: the slip itself, the word that was meant, other hosts and numbers. */
+const incidental = /^".*?"|(?<=did you mean |hosts\.)[\w-]+|\d+/g;
+
+/**
+ * Each answer's wording once, with the kinds of slip that cause it and the first such answer in full. Then, for each field,
+ * what the wordings take from the schema, and whether they offer to remove it.
+ */
+function slips(): string[] {
+  const wordings = new Map<string, { kinds: Set<string>; first: string[] }>();
+  const fields = new Map<string, Set<string>>();
+  for (const mutation of inventories.flatMap(mutationsOf)) {
+    const { stack, kind, path, meant } = mutation;
+    const { faults, warnings } = answerOnce(mutated([mutation]));
+    const reported = [...faults, ...warnings];
+    const reasons = reported.map(({ reason }) => reason);
+    if (meant) expect.soft(reasons.join(), pathText(path)).toContain(`did you mean ${meant}?`);
+
+    const wording = reasons
+      .map((reason) => reason.replace(fromSchema, "").replace(incidental, ""))
+      .join();
+    const first = reported.map((fault) => renderFault({ ...fault, file: `${stack}.yaml` }));
+    if (!wordings.has(wording)) wordings.set(wording, { kinds: new Set(), first });
+    wordings.get(wording)!.kinds.add(kind);
+
+    const field = pathText(path).replace(
+      /(?<=^(hosts|classes|peers|releases)\.)[\w-]+|(?<=\[)\d+/g,
+      "*",
+    );
+    const taken = fields.get(field) ?? new Set();
+    for (const reason of reasons) {
+      const [part] = fromSchema.exec(reason) ?? [];
+      // Further examples differ only in the site's addresses and classes.
+      const isFurther =
+        part?.startsWith("`") && [...taken].some((phrase) => phrase.startsWith("`"));
+      if (part && !isFurther) taken.add(part);
+      if (reason.endsWith("or remove the line")) taken.add("removable");
+    }
+    if (taken.size > 0) fields.set(field, taken);
+  }
+  return [
+    ...[...wordings.values()].map(({ kinds, first }) =>
+      [`-- ${[...kinds].join(", ")}`, ...first].join("\n"),
+    ),
+    [...fields]
+      .map(([field, taken]) => `${field}: ${[...taken].join(" | ")}`)
+      .sort()
+      .join("\n"),
+  ];
+}
+
+// People review the wording as text: `npx vitest run -u` writes the file, and git shows what has changed.
+test("typing mistakes, one for each wording", async () => {
+  await expect(`${slips().join("\n\n")}\n`).toMatchFileSnapshot("../golden/inventory/slips.txt");
+}, 600_000);

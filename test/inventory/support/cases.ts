@@ -2,7 +2,7 @@ import { layers } from "#components/layers";
 import type { ChartPlace } from "#inventory/validate/contract";
 import type { Fault } from "#inventory/fault";
 import { InventoryError } from "#inventory/inventory-error";
-import { examine, readSite } from "#inventory/read";
+import { type Examination, examine, readSite } from "#inventory/read";
 import { type Edit, edited, faultsOf } from "./base";
 
 /** One mistake, as an edit of the base inventory or as a text of its own, and all faults reported for it. */
@@ -56,15 +56,21 @@ export function warningsOf(text: string, overlay?: string): string[] {
 }
 
 /** Faults and warnings of a text. */
-export function answerTo(text: string): readonly Fault[] {
+export function examined(text: string): Pick<Examination, "faults" | "warnings"> {
   try {
     const { faults, warnings } = examine(layers, {
       inventory: { file: "site.yaml", text },
       chartAt,
     });
-    return [...faults, ...warnings];
+    return { faults, warnings };
   } catch (error) {
     if (!(error instanceof InventoryError)) throw error;
-    return error.faults;
+    return { faults: error.faults, warnings: [] };
   }
+}
+
+/** The same in one list. */
+export function answerTo(text: string): readonly Fault[] {
+  const { faults, warnings } = examined(text);
+  return [...faults, ...warnings];
 }
