@@ -76,8 +76,10 @@ export function executed(log: string): { readonly steps: Step[]; readonly remark
   const said = events.flatMap(({ diagnosticEvent: e }) =>
     e === undefined || e.ephemeral === true || e.severity === "debug" ? [] : [e],
   );
-  // The engine adds its built-in provider for `getResource`, and shows that in neither a preview nor an update.
-  const steps = changes(done).filter(({ kind }) => kind !== "pulumi:providers:pulumi");
+  // The engine adds a default provider for each version of a plugin, and shows it in neither a preview nor an update.
+  const steps = changes(done).filter(
+    ({ kind, name }) => !(kind.startsWith("pulumi:providers:") && /^default(_|$)/.test(name)),
+  );
   return { steps, remarks: remarks(said) };
 }
 
