@@ -1,7 +1,7 @@
 import { dirname, relative, resolve } from "node:path";
 import tseslint from "typescript-eslint";
 
-const schemas = ["components/schema", "components/*/schema"];
+const schemas = ["components/schema", "components/*/schema", "components/(data|addons)/*/schema"];
 const site = ["inventory", "artifacts", "devices", "provider", "components"];
 
 /** What each folder may import besides itself. For a file, the first entry that contains it counts; without one, nothing is allowed. */
@@ -18,7 +18,7 @@ const allowed = {
     "commands/device-passwords",
   ],
   // A layer may describe a resource better than its kind does.
-  "provider/main": ["provider", "components/describers"],
+  "provider/main": ["provider", "components/site/describers"],
   provider: ["inventory", "devices"],
   components: site,
   "commands/subcommands": ["commands", "lab/main"],
@@ -61,7 +61,10 @@ const allowed = {
   test: ["*"],
 };
 
-/** The order inside components/. A folder or module may import only those before it. */
+/** The folders of components/ that only group layers and modules. */
+const groups = "(common|data|addons|site)";
+
+/** The order inside components/, whatever their groups are. A folder or module may import only those before it. */
 const layers = [
   ...[
     "layer",
@@ -100,7 +103,7 @@ const layers = [
     "monitoring",
     "logs",
     "backups",
-    "lifecycle/data",
+    "recovery",
     "scripts",
   ],
   ...[
@@ -119,7 +122,7 @@ const layers = [
   ],
 ];
 
-/** Imports against that order that are intended, as paths below components/. */
+/** Imports against that order that are intended, as paths below components/ and its groups. */
 const laterLayers = {
   // A host has one resource for the packages of all layers, because apt cannot run twice at a time. And `state: stopped` is an
   // input of its Machine, which asks the layers above whether they can spare the host.
@@ -180,10 +183,10 @@ const folders = importRule((from, to) => {
 const layerOrder = importRule((importer, imported) => {
   const modules = [importer, imported];
   if (!modules.every((path) => within(path, "components"))) return undefined;
-  const [from, to] = modules.map((path) => path.slice("components/".length));
-  const [own, other] = [from, to].map(
-    (path) => within(path, "lifecycle/data") ?? path.split("/")[0],
+  const [from, to] = modules.map((path) =>
+    path.replace(new RegExp(`^components/(${groups}/)?`), ""),
   );
+  const [own, other] = [from, to].map((path) => path.split("/")[0]);
   // Each module there belongs to the layer whose stored data it reads.
   if ([own, other].includes("migrations")) return undefined;
   const unknown = [own, other].find((name) => !layers.includes(name));
@@ -196,7 +199,7 @@ const layerOrder = importRule((importer, imported) => {
 
 /** What a layer offers to commands stands in its index.ts. The layers themselves import each other's modules. */
 const publicModules = importRule((from, to) => {
-  const layer = within(to, "components/lifecycle/data") ?? within(to, "components/*");
+  const layer = within(to, `components/${groups}/*`) ?? within(to, "components/*");
   if (!within(from, "commands") || layer === undefined || layer === to) return undefined;
   return `${from} may not import ${to}; export what it needs from ${layer}/index.ts`;
 });
@@ -262,16 +265,16 @@ export default tseslint.config(
     "what these kinds share stands in a folder of its subject beside kinds/",
   ),
   forbid(
-    ["components/*/kinds/*/*.ts"],
+    ["components/{*,*/*}/kinds/*/*.ts"],
     "^\\.\\./(?!\\.\\./)",
     "what the kinds of a layer share stands in live/ beside kinds/",
   ),
   forbid(
     [
-      "components/*/{plan,schema,prepare}.ts",
-      "components/*/{render,validate}*.ts",
-      "components/*/{schema,render,validate}/*.ts",
-      "components/shared-files.ts",
+      "components/{*,{data,addons,site}/*}/{plan,schema,prepare}.ts",
+      "components/{*,{data,addons,site}/*}/{render,validate}*.ts",
+      "components/{*,{data,addons,site}/*}/{schema,render,validate}/*.ts",
+      "components/data/shared-files.ts",
     ],
     "^@pulumi/|/kinds/",
     "plans and renders are pure: components wire resources",

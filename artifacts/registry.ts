@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { z } from "zod";
-import { passwordSetting } from "../components/registries/schema";
+import { passwordSetting } from "../components/addons/registries/schema";
 import { retryRateLimited } from "./rate-limit";
 
 /** The part of `fetch` that is used, so that a test can replace the registry. */

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Kubernetes } from "../components/kubernetes/schema";
-import { hasStartPage } from "../components/web/schema";
+import { hasStartPage } from "../components/addons/web/schema";
 import { type ImageReference, parseImage } from "../inventory/image-reference";
 import { declaredInventory } from "../inventory/include/files";
 import { inventoryOf, stacksOf } from "../inventory/project";

@@ -25,7 +25,7 @@ export interface Versions {
   /** Images of the containers of a site's releases. @default absent: none */
   readonly images?: readonly ImageReference[];
   readonly traefik: string;
-  /** components/web/dns-providers.ts lists the providers of this version. */
+  /** components/addons/web/dns-providers.ts lists the providers of this version. */
   readonly lego: string;
   readonly metallb: string;
   readonly metricsServer: string;

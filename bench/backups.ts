@@ -1,11 +1,15 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { parseDocument } from "yaml";
-import { backupConstants } from "../components/backups/live/places";
+import { backupConstants } from "../components/data/backups/live/places";
 import { shellScripts } from "../provider/shell-file";
 import { LabSite } from "../test/lab/support/site";
 import { printFigures, say } from "./figures";
 
-const borgScript = shellScripts(__dirname, "../components/backups/live/borg.sh", backupConstants);
+const borgScript = shellScripts(
+  __dirname,
+  "../components/data/backups/live/borg.sh",
+  backupConstants,
+);
 
 const inventory = "stacks/lab.yaml";
 const host = "node2";

@@ -12,8 +12,8 @@ import {
 import { createServer, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { ports } from "../components/metrics-ports";
-import { daemonsOf } from "../components/monitoring/daemons";
+import { ports } from "../components/common/metrics-ports";
+import { daemonsOf } from "../components/addons/monitoring/daemons";
 import { run } from "../lab/twin/run";
 import { eventually } from "../test/lab/support/site";
 import { host, smallSite } from "../test/support/site";

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { layers } from "../components/layers";
-import { heldLeases, stallSeconds } from "../components/lifecycle";
+import { heldLeases, stallSeconds } from "../components/data/lifecycle";
 import { withRenderedCharts } from "../components/releases";
-import { duration } from "../components/units";
+import { duration } from "../components/common/units";
 import { loadSite, type SiteFiles, textsOf } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
 import { examine, readHosts, readSite, type Texts } from "../inventory/read";

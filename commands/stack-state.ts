@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { folderAt } from "../components/backups";
+import { folderAt } from "../components/data/backups";
 import type { DataPlaces } from "../components/releases";
 import { Ownership } from "../provider/ownership/ownership";
 import { emptyState, parseState, type StackState } from "../provider/stack-state";

@@ -1,19 +1,19 @@
 import type { Sections } from "../inventory/sections";
-import { backupsSection } from "./backups/schema";
-import { buildsSection } from "./builds/schema";
-import { dnsSection } from "./dns/schema";
+import { backupsSection } from "./data/backups/schema";
+import { buildsSection } from "./addons/builds/schema";
+import { dnsSection } from "./addons/dns/schema";
 import { kubernetesSection } from "./kubernetes/schema";
-import { maasSection } from "./maas/schema";
+import { maasSection } from "./addons/maas/schema";
 import { meshSection } from "./mesh/schema";
-import { monitoringSection } from "./monitoring/schema";
-import { nfsSection } from "./nfs/schema";
-import { registriesSection } from "./registries/schema";
+import { monitoringSection } from "./addons/monitoring/schema";
+import { nfsSection } from "./data/nfs/schema";
+import { registriesSection } from "./addons/registries/schema";
 import { releasesSection } from "./releases/schema";
 import { scriptsSection } from "./scripts/schema";
 import { storageSection } from "./storage/schema";
-import { upsSection } from "./ups/schema";
-import { volumesSection } from "./volumes/schema";
-import { webSection } from "./web/schema";
+import { upsSection } from "./addons/ups/schema";
+import { volumesSection } from "./data/volumes/schema";
+import { webSection } from "./addons/web/schema";
 
 /** The sections that layers add to the inventory, by name. No schema.ts may import `Site`, which is derived from this. */
 export const sections = {

@@ -1,4 +1,4 @@
-import { withAllReleases } from "../components/backups/schema/all-releases";
+import { withAllReleases } from "../components/data/backups/schema/all-releases";
 import { sections } from "../components/schema";
 import { defaults } from "./defaults";
 import type { Draft, DraftHost } from "./draft";

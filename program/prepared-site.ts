@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { RunError } from "@pulumi/pulumi";
 import { unreadableLock } from "../artifacts/load";
-import type { Secrets } from "../components/secrets";
-import { secretFaults } from "../components/validate-secrets";
+import type { Secrets } from "../components/common/secrets";
+import { secretFaults } from "../components/site/validate-secrets";
 import { InventoryError } from "../inventory/inventory-error";
 import type { Examination } from "../inventory/read";
 import type { Site } from "../inventory/site";

@@ -1,5 +1,5 @@
 import type { ArtifactSources } from "../artifacts/resolve";
-import { withBuiltTags } from "../components/builds/tags";
+import { withBuiltTags } from "../components/addons/builds/tags";
 import type { SiteArtifacts } from "../components/datacentre";
 import { alteredChartFaults, readChartFiles } from "../components/releases/charts/files";
 import type { Site } from "../inventory/site";

@@ -4,7 +4,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { RunEnd, RunStart } from "../commands/backup/after-run";
 import { hasPassphrase, isPassphraseExported } from "../commands/pulumi-cli";
 import { isStateKey, stateKeyPrefix, stateKeySetting } from "../commands/state-authentication";
-import type { ComponentFault } from "../components/refuse";
+import type { ComponentFault } from "../components/common/refuse";
 import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { savedState } from "../provider/stack-state";

@@ -7,7 +7,7 @@ const handlers = lateHandlers("0.1.0", async () => {
       import("./server.js"),
       import("./kinds/registry.js"),
       import("./effect-warnings.js"),
-      import("../components/describers.js"),
+      import("../components/site/describers.js"),
     ]);
   const kinds = await loadKinds();
   return withEffectWarnings(croftHandlers(kinds), kinds, describersOf(kinds));

@@ -1,15 +1,15 @@
 /** A site as `croft/testing` shows it. Pure. */
-import { planExposure } from "../components/exposure";
+import { planExposure } from "../components/site/exposure";
 import type { Exposure } from "../components/outputs";
 import { chartImages } from "../components/releases/charts/images";
 import type { Release } from "../components/releases/schema";
-import { volumesOf } from "../components/volumes/model";
+import { volumesOf } from "../components/data/volumes/model";
 import {
   foreignIngresses,
   type Ingress,
   ownIngressesOf,
-} from "../components/web/foreign/ingresses";
-import { planWeb, urlOf, type WebPlan } from "../components/web/plan";
+} from "../components/addons/web/foreign/ingresses";
+import { planWeb, urlOf, type WebPlan } from "../components/addons/web/plan";
 import type { Site } from "../inventory/site";
 import type { Declared, DeclaredRelease, DeclaredResource } from "./testing";
 

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { parseMachine } from "../commands/init/arguments";
 import { siteFiles } from "../commands/init/files";
 import { layers } from "../components/layers";
-import { uncoveredWarnings } from "../components/lifecycle/data/coverage";
+import { uncoveredWarnings } from "../components/data/recovery/coverage";
 import { examine } from "../inventory/read";
 import { siteWithoutHostKeys } from "../inventory/without-host-keys";
 import { siteOf, stackDocument } from "./support/stacks";

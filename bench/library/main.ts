@@ -1,4 +1,4 @@
-import { passphrase, releasesScriptPath } from "../../components/backups/live/places";
+import { passphrase, releasesScriptPath } from "../../components/data/backups/live/places";
 import { libraryBook, sumBytes, writeFiles } from "../../test/lab/support/library";
 import { inventoryOf, kubernetes } from "../../test/lab/support/own-site";
 import { LabSite } from "../../test/lab/support/site";

@@ -1,4 +1,4 @@
-import { inMesh, localPorts, ports } from "../../components/metrics-ports";
+import { inMesh, localPorts, ports } from "../../components/common/metrics-ports";
 import {
   alertmanagerName,
   configuration,
@@ -8,7 +8,7 @@ import {
   receiverSettings,
   renderAlertmanager,
   secretReceivers,
-} from "../../components/monitoring";
+} from "../../components/addons/monitoring";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

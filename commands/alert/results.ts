@@ -4,7 +4,7 @@ import {
   type ReceiverName,
   receiverNames,
   type Receivers,
-} from "../../components/monitoring";
+} from "../../components/addons/monitoring";
 import { rows } from "../../provider/text";
 
 /** What became of the test message of one receiver. */

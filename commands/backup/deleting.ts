@@ -6,9 +6,9 @@ import {
   planReleaseBackups,
   presentServers,
   serverScript,
-} from "../../components/backups";
-import { type Reader, readerVars } from "../../components/lifecycle/data";
-import { runWatched } from "../../components/lifecycle";
+} from "../../components/data/backups";
+import { type Reader, readerVars } from "../../components/data/recovery";
+import { runWatched } from "../../components/data/lifecycle";
 import type { Site } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";

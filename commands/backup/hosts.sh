@@ -1,4 +1,4 @@
-. ../../components/backups/live/failures.sh
+. ../../components/data/backups/live/failures.sh
 
 is_backing_up() { [ "$(systemctl show -P ActiveState "$BACKUP_UNIT")" = activating ]; }
 

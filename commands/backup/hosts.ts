@@ -1,5 +1,5 @@
-import { backupConstants, planBackups, planReleaseBackups } from "../../components/backups";
-import { unlimitedSeconds } from "../../components/lifecycle";
+import { backupConstants, planBackups, planReleaseBackups } from "../../components/data/backups";
+import { unlimitedSeconds } from "../../components/data/lifecycle";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import type { SiteContext } from "../site";

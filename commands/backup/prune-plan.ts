@@ -1,5 +1,5 @@
-/** Which archives `backup prune` deletes. components/lifecycle/croft_lifecycle/archives.py describes their names. */
-import { findMark, isOfHost, parseComment, releaseSeries } from "../../components/backups";
+/** Which archives `backup prune` deletes. components/data/lifecycle/croft_lifecycle/archives.py describes their names. */
+import { findMark, isOfHost, parseComment, releaseSeries } from "../../components/data/backups";
 
 export interface SurveyedArchive {
   readonly name: string;

@@ -1,6 +1,6 @@
 # Deletes archives from $repository, on a host that writes to it.
 
-. ../../components/backups/live/failures.sh
+. ../../components/data/backups/live/failures.sh
 
 # Facts `archives`, as JSON, and `sizes:NAME` for the host's notes.
 survey_repository() {

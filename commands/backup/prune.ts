@@ -4,14 +4,14 @@ import {
   parseSizeNote,
   presentServers,
   serverScript,
-} from "../../components/backups";
+} from "../../components/data/backups";
 import {
   lastWithSnapshot,
   openRepository,
   parseArchives,
   type Reader,
-} from "../../components/lifecycle/data";
-import { counted, size } from "../../components/units";
+} from "../../components/data/recovery";
+import { counted, size } from "../../components/common/units";
 import { accessOf } from "../../provider/access";
 import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";

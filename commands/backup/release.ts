@@ -1,6 +1,6 @@
-import { detachedScript, planReleaseBackups } from "../../components/backups";
-import { releaseNamed } from "../../components/lifecycle/data";
-import { unlimitedSeconds } from "../../components/lifecycle";
+import { detachedScript, planReleaseBackups } from "../../components/data/backups";
+import { releaseNamed } from "../../components/data/recovery";
+import { unlimitedSeconds } from "../../components/data/lifecycle";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";

@@ -3,8 +3,8 @@ import {
   planBackups,
   planReleaseBackups,
   releaseSeries,
-} from "../../components/backups";
-import { allArchivesOf } from "../../components/lifecycle/data";
+} from "../../components/data/backups";
+import { allArchivesOf } from "../../components/data/recovery";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";
@@ -13,7 +13,7 @@ import { deleteArchives, writtenRepositories } from "./deleting";
 
 const ACCEPT = shellScripts(
   __dirname,
-  "../../components/backups/live/sizes.sh",
+  "../../components/data/backups/live/sizes.sh",
   backupConstants,
 )("accept_sizes");
 

@@ -1,5 +1,5 @@
-import { planBackups, stateBackupPlan } from "../../components/backups";
-import { archiveScript, TIMEOUT_SECONDS } from "../../components/lifecycle/data";
+import { planBackups, stateBackupPlan } from "../../components/data/backups";
+import { archiveScript, TIMEOUT_SECONDS } from "../../components/data/recovery";
 import type { Site } from "../../inventory/site";
 import { accessOf, type HostAccess } from "../../provider/access";
 import { identityOf } from "../../provider/ownership/owner";

@@ -2,16 +2,16 @@ import { existsSync } from "node:fs";
 import { loadArtifacts } from "../../artifacts/load";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
-import { withBuiltTags } from "../../components/builds";
+import { withBuiltTags } from "../../components/addons/builds";
 import { layers } from "../../components/layers";
-import { uncoveredWarnings } from "../../components/lifecycle/data";
+import { uncoveredWarnings } from "../../components/data/recovery";
 import {
   blockedWarnings,
   connectorFaults,
   openChartWarnings,
-} from "../../components/network-policies";
-import { loginFaults, loginWarnings } from "../../components/ports";
-import type { ComponentFault } from "../../components/refuse";
+} from "../../components/addons/network-policies";
+import { loginFaults, loginWarnings } from "../../components/addons/ports";
+import type { ComponentFault } from "../../components/common/refuse";
 import {
   alteredChartFaults,
   imageWarnings,
@@ -21,8 +21,8 @@ import {
   sharedWriterWarnings,
   withRenderedCharts,
 } from "../../components/releases";
-import { lockFaults } from "../../components/validate-lock";
-import { nestedPathWarnings } from "../../components/volumes";
+import { lockFaults } from "../../components/site/validate-lock";
+import { nestedPathWarnings } from "../../components/data/volumes";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";

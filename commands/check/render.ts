@@ -1,17 +1,17 @@
-import type { Target } from "../../components/backups";
-import { planDns } from "../../components/dns";
+import type { Target } from "../../components/data/backups";
+import { planDns } from "../../components/addons/dns";
 import { proxyHosts } from "../../components/loadbalancer";
-import { exposedPorts } from "../../components/ports";
+import { exposedPorts } from "../../components/addons/ports";
 import { planStorage } from "../../components/storage";
-import { counted, listNames } from "../../components/units";
+import { counted, listNames } from "../../components/common/units";
 import {
   localVolumes,
   locationOf,
   planVolumes,
   usesProvisioner,
   volumesDirectory,
-} from "../../components/volumes";
-import { webAppHosts } from "../../components/web";
+} from "../../components/data/volumes";
+import { webAppHosts } from "../../components/addons/web";
 import { type Site, withRole } from "../../inventory/site";
 import { table } from "../table";
 

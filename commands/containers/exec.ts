@@ -1,4 +1,4 @@
-import { releaseNamed } from "../../components/lifecycle/data";
+import { releaseNamed } from "../../components/data/recovery";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";

@@ -1,4 +1,4 @@
-import { releaseNamed } from "../../components/lifecycle/data";
+import { releaseNamed } from "../../components/data/recovery";
 import { renderDiagnoses } from "../../components/releases";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";

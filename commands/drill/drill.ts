@@ -1,6 +1,6 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { planReleaseBackups } from "../../components/backups";
-import { missingBuilds } from "../../components/builds";
+import { planReleaseBackups } from "../../components/data/backups";
+import { missingBuilds } from "../../components/addons/builds";
 import { fieldsOf } from "../../components/kubernetes";
 import {
   backupsOfRelease,
@@ -15,8 +15,8 @@ import {
   select,
   unpack,
   withLease,
-} from "../../components/lifecycle/data";
-import { hasStalled, runWatched } from "../../components/lifecycle";
+} from "../../components/data/recovery";
+import { hasStalled, runWatched } from "../../components/data/lifecycle";
 import {
   Cluster,
   describeVersions,
@@ -32,7 +32,7 @@ import {
   type Versions,
   versionsIn,
 } from "../../components/releases";
-import { sharedStorage, volumesDirectory } from "../../components/volumes";
+import { sharedStorage, volumesDirectory } from "../../components/data/volumes";
 import { shown } from "../../inventory/one-line";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";

@@ -4,7 +4,7 @@ import {
   isWithin,
   type Release,
 } from "../../components/releases";
-import { workerOf } from "../../components/volumes";
+import { workerOf } from "../../components/data/volumes";
 import type { Site } from "../../inventory/site";
 
 /** The namespace of a release's copy, and the name of the folder with its data. */

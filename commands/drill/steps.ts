@@ -1,6 +1,6 @@
-import { backupConstants } from "../../components/backups";
+import { backupConstants } from "../../components/data/backups";
 import { isReady, nodeConstants, type Pod, troubleOf } from "../../components/kubernetes";
-import { runStep } from "../../components/lifecycle";
+import { runStep } from "../../components/data/lifecycle";
 import {
   awaitWebApps,
   backendsOf,

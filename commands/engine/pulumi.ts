@@ -1,5 +1,5 @@
 /** The ways in which commands start Pulumi's engine. All pass on the Leases that the command has. */
-import { heldLeases, inheritedVariable } from "../../components/lifecycle";
+import { heldLeases, inheritedVariable } from "../../components/data/lifecycle";
 import {
   passphraseVariable,
   type PulumiOptions,

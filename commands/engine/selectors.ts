@@ -1,5 +1,10 @@
 /** Pulumi's options that limit a run to some resources. */
-import { chartClaims, localVolumes, planLocalVolumes, planVolumes } from "../../components/volumes";
+import {
+  chartClaims,
+  localVolumes,
+  planLocalVolumes,
+  planVolumes,
+} from "../../components/data/volumes";
 import type { Site } from "../../inventory/site";
 
 /** The resource that records where the volumes of releases are. */

@@ -1,4 +1,4 @@
-import { releaseNamed, withLease } from "../../components/lifecycle/data";
+import { releaseNamed, withLease } from "../../components/data/recovery";
 import { readyControlPlane } from "../../components/kubernetes";
 import { inventoryStep, replacementFile } from "../../inventory/replacement";
 import { withRole } from "../../inventory/site";

@@ -1,5 +1,5 @@
 /** Reads the backups for a replacement, each thing once. */
-import { isOfHost } from "../../components/backups";
+import { isOfHost } from "../../components/data/backups";
 import {
   type Archive,
   archivesOfOwner,
@@ -12,8 +12,8 @@ import {
   type RepositoryChoice,
   select,
   type StoredBackup,
-} from "../../components/lifecycle/data";
-import { isInFolders } from "../../components/volumes";
+} from "../../components/data/recovery";
+import { isInFolders } from "../../components/data/volumes";
 import { removedAdvice } from "../restore/release";
 import type { Dialogue } from "../run";
 import type { SiteContext } from "../site";

@@ -1,6 +1,6 @@
 /** Decides what becomes of each folder, by what the machines have in it. It asks about every doubt, and changes nothing. */
-import { planCopy } from "../../components/backups";
-import { diskDirectoryName, isWritten, volumeNamed } from "../../components/volumes";
+import { planCopy } from "../../components/data/backups";
+import { diskDirectoryName, isWritten, volumeNamed } from "../../components/data/volumes";
 import type { Site } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import { UsageError } from "../command-line";

@@ -1,5 +1,5 @@
 /** Chooses the versions that releases start with: those that their data belong to, whatever the inventory declares by now. */
-import type { Archive } from "../../components/lifecycle/data";
+import type { Archive } from "../../components/data/recovery";
 import {
   chartImages,
   chartVersionKey,
@@ -9,7 +9,7 @@ import {
   sameVersions,
   type Versions,
 } from "../../components/releases";
-import { isWritten, volumesOf } from "../../components/volumes";
+import { isWritten, volumesOf } from "../../components/data/volumes";
 import { taggedImage } from "../../inventory/image-reference";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";

@@ -1,8 +1,8 @@
 /** Chooses the backups that lost volumes come from. */
-import { timeInName } from "../../components/backups";
-import type { Archive, StoredBackup } from "../../components/lifecycle/data";
-import { duration } from "../../components/units";
-import { isInFolders, siteVolumes, volumeNamed } from "../../components/volumes";
+import { timeInName } from "../../components/data/backups";
+import type { Archive, StoredBackup } from "../../components/data/recovery";
+import { duration } from "../../components/common/units";
+import { isInFolders, siteVolumes, volumeNamed } from "../../components/data/volumes";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";

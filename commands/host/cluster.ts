@@ -1,6 +1,6 @@
 /** What the cluster knows about the releases before a replacement. */
 import { controlPlaneStatuses } from "../../components/kubernetes";
-import { runStep } from "../../components/lifecycle";
+import { runStep } from "../../components/data/lifecycle";
 import {
   Cluster,
   newestRevision,

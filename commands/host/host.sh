@@ -1,8 +1,8 @@
 # Most of these work on $folder. It is the `data` of a claim unless $claim is empty.
 
-. ../../components/builds/live/builder.sh
-. ../../components/volumes/live/folders.sh
-. ../../components/volumes/sizes/sizes.sh
+. ../../components/addons/builds/live/builder.sh
+. ../../components/data/volumes/live/folders.sh
+. ../../components/data/volumes/sizes/sizes.sh
 
 # Prints the folder that gets Croft's marks and what it sets aside. That of a `path` is inside, since its parent may be on another disk.
 notes_folder() { if [ -n "$claim" ]; then echo "${folder%/*}"; else echo "$folder/$NOTES"; fi; }

@@ -1,9 +1,9 @@
 /** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
-import { planCopy } from "../../components/backups";
-import { registryFolder } from "../../components/builds";
-import { refuseUnkeptOnHosts } from "../../components/lifecycle/data";
+import { planCopy } from "../../components/data/backups";
+import { registryFolder } from "../../components/addons/builds";
+import { refuseUnkeptOnHosts } from "../../components/data/recovery";
 import { withRenderedCharts } from "../../components/releases";
-import { listNames } from "../../components/units";
+import { listNames } from "../../components/common/units";
 import { pulumiOutput } from "../pulumi-cli";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";

@@ -1,4 +1,4 @@
-import { checkHealth, textsOf } from "../../components/health";
+import { checkHealth, textsOf } from "../../components/site/health";
 import {
   inventoryStep,
   replacementFile,

@@ -1,7 +1,7 @@
 /** Restores the lost volumes, while their releases are stopped or not installed yet. */
 import { posix } from "node:path";
-import { planCopy } from "../../components/backups";
-import { registryFolder } from "../../components/builds";
+import { planCopy } from "../../components/data/backups";
+import { registryFolder } from "../../components/addons/builds";
 import {
   archivesOfOwner,
   destinationOfClaim,
@@ -20,10 +20,10 @@ import {
   select,
   type Selection,
   unpack,
-} from "../../components/lifecycle/data";
-import { runWatched } from "../../components/lifecycle";
+} from "../../components/data/recovery";
+import { runWatched } from "../../components/data/lifecycle";
 import type { Release } from "../../components/releases";
-import { sharedStorage, volumeNamed } from "../../components/volumes";
+import { sharedStorage, volumeNamed } from "../../components/data/volumes";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";

@@ -1,7 +1,7 @@
-import { buildConstants } from "../../components/builds";
-import { commandLine, confiningTo } from "../../components/lifecycle/data";
+import { buildConstants } from "../../components/addons/builds";
+import { commandLine, confiningTo } from "../../components/data/recovery";
 import { interfaceOf, tincNetwork } from "../../components/mesh";
-import { folderConstants, writablePathsOn } from "../../components/volumes";
+import { folderConstants, writablePathsOn } from "../../components/data/volumes";
 import type { Host, Site } from "../../inventory/site";
 import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";

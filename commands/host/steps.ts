@@ -6,8 +6,8 @@ import {
   releaseNamed,
   routeBetween,
   withLease,
-} from "../../components/lifecycle/data";
-import { runWatched } from "../../components/lifecycle";
+} from "../../components/data/recovery";
+import { runWatched } from "../../components/data/lifecycle";
 import { keep, readKept, secretsPlaceOf } from "../../components/releases";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";

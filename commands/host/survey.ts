@@ -1,9 +1,9 @@
 /** Finds out what the former and the new machines have. */
-import { buildsFolder } from "../../components/builds";
-import { layerData } from "../../components/lifecycle/data";
-import { runWatched } from "../../components/lifecycle";
+import { buildsFolder } from "../../components/addons/builds";
+import { layerData } from "../../components/data/recovery";
+import { runWatched } from "../../components/data/lifecycle";
 import type { DataVolumes } from "../../components/releases";
-import { mountCheck, parseUnmounted, unmountedFaults } from "../../components/volumes";
+import { mountCheck, parseUnmounted, unmountedFaults } from "../../components/data/volumes";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { Script } from "../../provider/kind";

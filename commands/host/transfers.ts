@@ -1,6 +1,6 @@
 /** Which folders a new machine needs. Their sources are from the state, and their destinations from the inventory; pure. */
 import { posix } from "node:path";
-import { layerData } from "../../components/lifecycle/data";
+import { layerData } from "../../components/data/recovery";
 import {
   arrivals,
   claimMounts,
@@ -20,7 +20,7 @@ import {
   type Volume,
   volumeNamed,
   volumesOf,
-} from "../../components/volumes";
+} from "../../components/data/volumes";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { isWithin } from "../../inventory/validate/mounts";

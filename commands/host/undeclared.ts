@@ -1,6 +1,6 @@
 /** Finds the data on former machines that the inventory does not declare. */
 import { posix } from "node:path";
-import { isHostPath } from "../../components/lifecycle/data";
+import { isHostPath } from "../../components/data/recovery";
 import { storedMounts } from "../../components/releases";
 import {
   findFolders,
@@ -11,7 +11,7 @@ import {
   sharedStorage,
   siteVolumes,
   undeclaredClaims,
-} from "../../components/volumes";
+} from "../../components/data/volumes";
 import type { Host, Site } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import { accessOf } from "../../provider/access";

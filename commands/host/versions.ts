@@ -1,6 +1,6 @@
 /** Finds out which versions releases have run and can run, and writes the chosen ones into the inventory. */
-import { buildersOf, planImages, tagsOn } from "../../components/builds";
-import { releaseNamed } from "../../components/lifecycle/data";
+import { buildersOf, planImages, tagsOn } from "../../components/addons/builds";
+import { releaseNamed } from "../../components/data/recovery";
 import {
   Cluster,
   progressOf,

@@ -1,5 +1,5 @@
-import { homeAddress } from "../../components/dns";
-import { entryHostsOf } from "../../components/ports";
+import { homeAddress } from "../../components/addons/dns";
+import { entryHostsOf } from "../../components/addons/ports";
 import type { Page } from "../../components/releases";
 import { parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";

@@ -5,7 +5,7 @@ import {
   defaultMemoryLimit,
   isWithin,
 } from "../../components/releases";
-import { sharedFilesOf } from "../../components/shared-files";
+import { sharedFilesOf } from "../../components/data/shared-files";
 import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import { isPath, isRelative, type Mount, sizeOf } from "./compose/service";

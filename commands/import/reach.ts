@@ -1,6 +1,6 @@
-import { isWebPort } from "../../components/ports";
+import { isWebPort } from "../../components/addons/ports";
 import type { Exposure, Page, Reach } from "../../components/releases";
-import { announcers } from "../../components/service-addresses";
+import { announcers } from "../../components/addons/service-addresses";
 import { addressesIn, stemOf } from "../../inventory/address-range";
 import { type Site, withRole } from "../../inventory/site";
 import { refusal } from "./compose/files";

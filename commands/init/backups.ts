@@ -1,6 +1,6 @@
-import { folderOf, isUrl } from "../../components/backups";
-import { size } from "../../components/units";
-import { localDirectory } from "../../components/volumes";
+import { folderOf, isUrl } from "../../components/data/backups";
+import { size } from "../../components/common/units";
+import { localDirectory } from "../../components/data/volumes";
 import { InventoryError } from "../../inventory/inventory-error";
 import { isPublic } from "../../inventory/network";
 import { isWithin } from "../../inventory/validate/mounts";

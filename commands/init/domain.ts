@@ -1,5 +1,5 @@
 /** The owner's domain for the web apps, which gives them certificates from Let's Encrypt. */
-import { dnsCredentials, dnsProviderFault, ownedDomainFault } from "../../components/web";
+import { dnsCredentials, dnsProviderFault, ownedDomainFault } from "../../components/addons/web";
 import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { InitArgs } from "./arguments";

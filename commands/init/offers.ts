@@ -1,5 +1,5 @@
 /** What `init` offers to a site of three machines or more. --yes accepts neither. */
-import { size } from "../../components/units";
+import { size } from "../../components/common/units";
 import { InventoryError } from "../../inventory/inventory-error";
 import { isPublic } from "../../inventory/network";
 import { UsageError } from "../command-line";

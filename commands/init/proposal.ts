@@ -1,5 +1,5 @@
 /** The roles that `init` proposes for machines that have none. Pure. */
-import { size } from "../../components/units";
+import { size } from "../../components/common/units";
 import { isPublic } from "../../inventory/network";
 import { table } from "../table";
 import { dataHostOf } from "./files";

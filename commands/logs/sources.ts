@@ -1,4 +1,4 @@
-import { logServerOf, logsUrl } from "../../components/logs";
+import { logServerOf, logsUrl } from "../../components/addons/logs";
 import { type Host, isNode, type Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import type { Script } from "../../provider/kind";

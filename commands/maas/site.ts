@@ -1,4 +1,4 @@
-import { maasSection } from "../../components/maas";
+import { maasSection } from "../../components/addons/maas";
 import { layers } from "../../components/layers";
 import type { MaasSite } from "../../devices/maas/remarks";
 import { InventoryError } from "../../inventory/inventory-error";

@@ -1,5 +1,5 @@
 import { loadArtifacts } from "../../artifacts/load";
-import { withBuiltTags } from "../../components/builds";
+import { withBuiltTags } from "../../components/addons/builds";
 import {
   chartMetadata,
   dataRefusals,

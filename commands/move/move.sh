@@ -1,6 +1,6 @@
 # The steps of a move. $folder is that of a volume, with its `data`. The copy grows beside that as `incoming`, which no pod mounts.
 
-. ../../components/volumes/live/folders.sh
+. ../../components/data/volumes/live/folders.sh
 
 check_host() {
   set -eu

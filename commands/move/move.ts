@@ -8,8 +8,8 @@ import {
   surveyFolders,
   refuseUnkeptInRelease,
   withLease,
-} from "../../components/lifecycle/data";
-import { runWatched } from "../../components/lifecycle";
+} from "../../components/data/recovery";
+import { runWatched } from "../../components/data/lifecycle";
 import {
   folderConstants,
   isClaim,
@@ -17,7 +17,7 @@ import {
   placeAt,
   sharedStorage,
   siteVolumes,
-} from "../../components/volumes";
+} from "../../components/data/volumes";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";

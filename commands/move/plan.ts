@@ -1,5 +1,10 @@
 import type { Release } from "../../components/releases";
-import { type Folders, hasData, type Location, locationsWithFiles } from "../../components/volumes";
+import {
+  type Folders,
+  hasData,
+  type Location,
+  locationsWithFiles,
+} from "../../components/data/volumes";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 

@@ -1,4 +1,4 @@
-import type { DataContext } from "../../components/lifecycle";
+import type { DataContext } from "../../components/data/lifecycle";
 import {
   Cluster,
   type Declared,

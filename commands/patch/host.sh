@@ -1,6 +1,6 @@
 # Taking a host out, and seeing that it is back.
 
-. ../../components/power/power.sh
+. ../../components/addons/power/power.sh
 . ../../components/kubernetes/live/etcd/etcd.sh
 
 # Runs until it is stopped.

@@ -1,4 +1,4 @@
-import { isBlocking, isPresent, textsOf } from "../../components/health";
+import { isBlocking, isPresent, textsOf } from "../../components/site/health";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import { UnreachableError } from "../../provider/ssh/errors";

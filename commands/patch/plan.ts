@@ -1,4 +1,9 @@
-import { interruptionsOf, isPresent, quorumsOf, releasesPausedBy } from "../../components/health";
+import {
+  interruptionsOf,
+  isPresent,
+  quorumsOf,
+  releasesPausedBy,
+} from "../../components/site/health";
 import { type Host, isNode, type Site, withRole } from "../../inventory/site";
 import type { Survey } from "./survey";
 

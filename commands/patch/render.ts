@@ -1,4 +1,4 @@
-import { describePause } from "../../components/health";
+import { describePause } from "../../components/site/health";
 import { isDue, type Turn } from "./plan";
 import type { Survey } from "./survey";
 

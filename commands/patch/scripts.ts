@@ -1,4 +1,4 @@
-import { rebootScript } from "../../components/health";
+import { rebootScript } from "../../components/site/health";
 import { nodeConstants } from "../../components/kubernetes";
 import { patchLock } from "../../components/storage";
 import { shellScripts } from "../../provider/shell-file";

@@ -5,13 +5,13 @@ import {
   type HealthProblem,
   isPresent,
   peersOf,
-} from "../../components/health";
+} from "../../components/site/health";
 import { ceph, planStorage } from "../../components/storage";
 import { changeNode, siteStopSeconds } from "../../components/kubernetes";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { Pool } from "../../provider/ssh/pool";
-import { refuseUnkeptOnHosts } from "../../components/lifecycle/data";
+import { refuseUnkeptOnHosts } from "../../components/data/recovery";
 import { Probes } from "../../provider/ssh/probes";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";

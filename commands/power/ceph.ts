@@ -1,4 +1,4 @@
-import { holdCommands } from "../../components/power";
+import { holdCommands } from "../../components/addons/power";
 import { ceph, until } from "../../components/storage";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkHealth, downtimeRisks, peersOf } from "../../components/health";
-import { refuseUnkeptOnHosts } from "../../components/lifecycle/data";
+import { checkHealth, downtimeRisks, peersOf } from "../../components/site/health";
+import { refuseUnkeptOnHosts } from "../../components/data/recovery";
 import { changeNode } from "../../components/kubernetes";
 import { switchOf } from "../../devices/switches";
 import { withRole } from "../../inventory/site";

@@ -1,7 +1,7 @@
-import { interruptionsOf } from "../../components/health";
-import { cycle, CYCLE_SECONDS } from "../../components/power";
+import { interruptionsOf } from "../../components/site/health";
+import { cycle, CYCLE_SECONDS } from "../../components/addons/power";
 import { fencingHosts, pauseFile } from "../../components/storage";
-import { listNames } from "../../components/units";
+import { listNames } from "../../components/common/units";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

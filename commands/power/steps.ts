@@ -1,4 +1,4 @@
-import { type HealthProblem, isBlocking, textsOf } from "../../components/health";
+import { type HealthProblem, isBlocking, textsOf } from "../../components/site/health";
 import {
   MAX_POLLS,
   POLL_SECONDS,
@@ -6,7 +6,7 @@ import {
   shutDown,
   type SwitchedHost,
   switchOn,
-} from "../../components/power";
+} from "../../components/addons/power";
 import type { Switch } from "../../devices/switches";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";

@@ -1,8 +1,8 @@
 # Reads the backups of the state without an inventory, on a machine or on the workstation. It leaves nothing behind.
 
-. ../../components/backups/live/bucket.sh
-. ../../components/backups/live/server.sh
-. ../../components/backups/live/state.sh
+. ../../components/data/backups/live/bucket.sh
+. ../../components/data/backups/live/server.sh
+. ../../components/data/backups/live/state.sh
 
 require_binary() {
   command -v "$1" >/dev/null || { echo "$1 is missing on this workstation; install it, on Debian with \`apt install $2\`" >&2; exit 1; }

@@ -1,8 +1,8 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
-import { backupConstants, bucketConstants, isUsableState } from "../../components/backups";
-import { parseArchives, TIMEOUT_SECONDS } from "../../components/lifecycle/data";
+import { backupConstants, bucketConstants, isUsableState } from "../../components/data/backups";
+import { parseArchives, TIMEOUT_SECONDS } from "../../components/data/recovery";
 import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 import { renderVars } from "../../provider/ssh/script";

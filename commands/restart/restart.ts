@@ -1,4 +1,4 @@
-import { refuseUnkeptInRelease, releaseNamed, withLease } from "../../components/lifecycle/data";
+import { refuseUnkeptInRelease, releaseNamed, withLease } from "../../components/data/recovery";
 import type { SiteContext } from "../site";
 
 export interface RestartArgs {

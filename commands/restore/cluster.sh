@@ -1,4 +1,4 @@
-. ../../components/backups/live/failures.sh
+. ../../components/data/backups/live/failures.sh
 . ../../components/kubernetes/live/node/static-pods.sh
 
 # Into a folder of its own, so that no file of a later snapshot is among its files.

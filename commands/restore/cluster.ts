@@ -1,4 +1,4 @@
-import { backupConstants, type HostBackupPlan } from "../../components/backups";
+import { backupConstants, type HostBackupPlan } from "../../components/data/backups";
 import { nodeConstants } from "../../components/kubernetes";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
@@ -11,7 +11,7 @@ import {
   type ReadableArchive,
   readerVars,
   TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data";
+} from "../../components/data/recovery";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";

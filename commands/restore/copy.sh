@@ -1,8 +1,8 @@
-# Reads the copy of the backups. components/backups/live/bucket.sh describes what is in the bucket.
+# Reads the copy of the backups. components/data/backups/live/bucket.sh describes what is in the bucket.
 
-. ../../components/backups/live/bucket.sh
-. ../../components/backups/live/state.sh
-. ../../components/volumes/live/folders.sh
+. ../../components/data/backups/live/bucket.sh
+. ../../components/data/backups/live/state.sh
+. ../../components/data/volumes/live/folders.sh
 
 # Facts `missing` and `fetched:HOST`, the name of the copy that $restored has of that host.
 survey_fetched() {

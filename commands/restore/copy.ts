@@ -7,10 +7,10 @@ import {
   planCopy,
   renderRclone,
   restoredFolder,
-} from "../../components/backups";
-import { chosen, lastOf, TIMEOUT_SECONDS } from "../../components/lifecycle/data";
-import { size } from "../../components/units";
-import { folderConstants } from "../../components/volumes";
+} from "../../components/data/backups";
+import { chosen, lastOf, TIMEOUT_SECONDS } from "../../components/data/recovery";
+import { size } from "../../components/common/units";
+import { folderConstants } from "../../components/data/volumes";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";

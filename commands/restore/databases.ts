@@ -1,14 +1,14 @@
 /** A restore in place must not mix the files of a database from two points in time. */
 import { posix } from "node:path";
-import { databaseAt } from "../../components/volumes";
+import { databaseAt } from "../../components/data/volumes";
 import {
   controlPlane,
   isHostPath,
   type OpenBackup,
   select,
   type Selection,
-} from "../../components/lifecycle/data";
-import { runStep } from "../../components/lifecycle";
+} from "../../components/data/recovery";
+import { runStep } from "../../components/data/lifecycle";
 import { dataMountOf, majorOf, type Release } from "../../components/releases";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";

@@ -6,8 +6,8 @@ import {
   openBackup,
   select,
   unpackElsewhere,
-} from "../../components/lifecycle/data";
-import { size } from "../../components/units";
+} from "../../components/data/recovery";
+import { size } from "../../components/common/units";
 import type { SiteContext } from "../site";
 import { describeGaps, listDamaged } from "./gaps";
 import type { ReleaseArgs } from "./release";

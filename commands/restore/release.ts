@@ -21,7 +21,7 @@ import {
   select,
   unpack,
   withLease,
-} from "../../components/lifecycle/data";
+} from "../../components/data/recovery";
 import type { Release } from "../../components/releases";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";

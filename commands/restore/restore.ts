@@ -1,5 +1,5 @@
-import { type HostBackupPlan, planBackups } from "../../components/backups";
-import { confining } from "../../components/lifecycle";
+import { type HostBackupPlan, planBackups } from "../../components/data/backups";
+import { confining } from "../../components/data/lifecycle";
 import {
   type Archive,
   archiveScript,
@@ -13,8 +13,8 @@ import {
   restoreHostFiles,
   stalePathWarnings,
   TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data";
-import { writableFoldersOn } from "../../components/volumes";
+} from "../../components/data/recovery";
+import { writableFoldersOn } from "../../components/data/volumes";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellFile } from "../../provider/shell-file";

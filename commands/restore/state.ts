@@ -5,7 +5,7 @@ import {
   passphrase as passphraseFile,
   planBackups,
   stateBackupPlan,
-} from "../../components/backups";
+} from "../../components/data/backups";
 import { accessOf } from "../../provider/access";
 import {
   archiveScript,
@@ -13,7 +13,7 @@ import {
   parseArchives,
   readerVars,
   TIMEOUT_SECONDS,
-} from "../../components/lifecycle/data";
+} from "../../components/data/recovery";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";

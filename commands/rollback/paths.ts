@@ -1,4 +1,4 @@
-import { isHostPath, type OpenBackup } from "../../components/lifecycle/data";
+import { isHostPath, type OpenBackup } from "../../components/data/recovery";
 import type { Release } from "../../components/releases";
 import { UsageError } from "../command-line";
 import { type Dialogue, isYes } from "../run";

@@ -6,7 +6,7 @@ import {
   type Release,
   type Versions,
 } from "../../components/releases";
-import { volumeAt } from "../../components/volumes";
+import { volumeAt } from "../../components/data/volumes";
 import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";
 import type { NewLayout } from "../update/write-versions";

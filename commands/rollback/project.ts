@@ -1,4 +1,4 @@
-import { missingBuilds } from "../../components/builds";
+import { missingBuilds } from "../../components/addons/builds";
 import type { Release, Versions } from "../../components/releases";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";

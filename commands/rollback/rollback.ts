@@ -1,4 +1,4 @@
-import { timeInName, upgradeSuffix } from "../../components/backups";
+import { timeInName, upgradeSuffix } from "../../components/data/backups";
 import {
   backupsOfRelease,
   catchUp,
@@ -12,7 +12,7 @@ import {
   type StoredBackup,
   unpack,
   withLease,
-} from "../../components/lifecycle/data";
+} from "../../components/data/recovery";
 import {
   awaitWebApps,
   backendsOf,
@@ -34,7 +34,7 @@ import {
   versionsIn,
   writeRecord,
 } from "../../components/releases";
-import { counted, duration, size } from "../../components/units";
+import { counted, duration, size } from "../../components/common/units";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

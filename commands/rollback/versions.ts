@@ -5,7 +5,7 @@ import { loadArtifacts } from "../../artifacts/load";
 import type { LockRow } from "../../artifacts/lock";
 import { loginsOfStacks } from "../registry-logins";
 import { Published } from "../../artifacts/published";
-import { withBuiltTags } from "../../components/builds";
+import { withBuiltTags } from "../../components/addons/builds";
 import {
   chartMetadata,
   chartVersionKey,

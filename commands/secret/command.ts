@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer";
 import { buffer } from "node:stream/consumers";
-import { passwordSetting } from "../../components/registries";
+import { passwordSetting } from "../../components/addons/registries";
 import { generatedSecret, secretSettings, seedSetting } from "../../components/releases";
-import { userPasswordSetting } from "../../components/web";
+import { userPasswordSetting } from "../../components/addons/web";
 import { readStackSecret } from "../pulumi-cli";
 import type { Site } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { askHosts } from "../../components/health";
+import { askHosts } from "../../components/site/health";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import { examineReleases } from "../examine-releases";

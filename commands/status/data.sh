@@ -1,8 +1,8 @@
 # What hosts report about the data of applications, and about their backups.
 
-. ../../components/backups/live/bucket.sh
-. ../../components/backups/live/failures.sh
-. ../../components/volumes/sizes/sizes.sh
+. ../../components/data/backups/live/bucket.sh
+. ../../components/data/backups/live/failures.sh
+. ../../components/data/volumes/sizes/sizes.sh
 . ../../provider/waiting.sh
 
 # Fact `claims`: "NAMESPACE/NAME used" or "NAMESPACE/NAME released" for each folder in $directory. Fact `leftovers`: what restores

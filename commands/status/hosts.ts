@@ -9,9 +9,9 @@ import {
   type Questions,
   shortagesOf,
   type Survey,
-} from "../../components/health";
+} from "../../components/site/health";
 import { statusScript } from "./script";
-import { DAY_SECONDS, duration, percent } from "../../components/units";
+import { DAY_SECONDS, duration, percent } from "../../components/common/units";
 
 /** A host's line. What it has not reported is absent. */
 export interface HostStatus {

@@ -1,7 +1,7 @@
 import { printable, table } from "../table";
 import { type HostStatus, skewOf } from "./hosts";
 import type { Attention, Report } from "./report";
-import { counted, size } from "../../components/units";
+import { counted, size } from "../../components/common/units";
 
 const HEAD = ["host", "up since", "load", "memory", "disks", "temp", "updates", "restart", "clock"];
 const MARKS = { ok: "ok", attention: "!!", unknown: "?", absent: "-" };

@@ -1,4 +1,4 @@
-import { planExposure } from "../../components/exposure";
+import { planExposure } from "../../components/site/exposure";
 import {
   appliesTo,
   askedFor,
@@ -10,7 +10,7 @@ import {
   type Topic,
   type Verdict,
   verdictOf,
-} from "../../components/health";
+} from "../../components/site/health";
 import type { Exposure } from "../../components/outputs";
 import type { Host, Site } from "../../inventory/site";
 import { findHazards, hazardsProbe } from "./hazards/hazards";

@@ -1,7 +1,7 @@
-import { backupConstants, bucketConstants } from "../../components/backups";
-import { TIMEOUT_SECONDS } from "../../components/health";
+import { backupConstants, bucketConstants } from "../../components/data/backups";
+import { TIMEOUT_SECONDS } from "../../components/site/health";
 import { nodeConstants } from "../../components/kubernetes";
-import { folderConstants, sizeConstants } from "../../components/volumes";
+import { folderConstants, sizeConstants } from "../../components/data/volumes";
 import { shellFile, shellScripts } from "../../provider/shell-file";
 
 /** The functions of status.sh. */

@@ -1,9 +1,9 @@
-import { parseSizeNote, planReleaseBackups, releaseSeries } from "../../components/backups";
-import { askedFor, clusterObjects, type Survey } from "../../components/health";
+import { parseSizeNote, planReleaseBackups, releaseSeries } from "../../components/data/backups";
+import { askedFor, clusterObjects, type Survey } from "../../components/site/health";
 import type { ClusterObject } from "../../components/kubernetes";
-import { pathVolumes } from "../../components/lifecycle/data";
+import { pathVolumes } from "../../components/data/recovery";
 import type { Release } from "../../components/releases";
-import { size } from "../../components/units";
+import { size } from "../../components/common/units";
 import {
   claimFolder,
   type Coverage,
@@ -13,7 +13,7 @@ import {
   localFolder,
   sharedStorage,
   siteVolumes,
-} from "../../components/volumes";
+} from "../../components/data/volumes";
 import type { Site } from "../../inventory/site";
 import { rows, words } from "../../provider/text";
 

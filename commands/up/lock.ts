@@ -8,7 +8,7 @@ import {
   withRenderedCharts,
 } from "../../components/releases";
 import { lockProject } from "../lock/project";
-import { lockFaults } from "../../components/validate-lock";
+import { lockFaults } from "../../components/site/validate-lock";
 import { defaults } from "../../inventory/defaults";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";

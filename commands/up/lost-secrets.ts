@@ -1,8 +1,13 @@
 /** Tells a secret that is lost from one that never existed. Nothing would open the old data with a new one. */
-import { presentServers } from "../../components/backups";
+import { presentServers } from "../../components/data/backups";
 import { generatedSecretsOf, planDataUsers, seedSetting } from "../../components/releases";
-import { stackFileAdvice } from "../../components/secrets";
-import { findLocalFolders, isClaim, locationsWithFiles, volumesOf } from "../../components/volumes";
+import { stackFileAdvice } from "../../components/common/secrets";
+import {
+  findLocalFolders,
+  isClaim,
+  locationsWithFiles,
+  volumesOf,
+} from "../../components/data/volumes";
 import { type Site, withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

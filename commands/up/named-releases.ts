@@ -1,12 +1,12 @@
 /** What a run for some releases concerns, and when it is refused. */
-import { releaseNamed } from "../../components/lifecycle/data";
+import { releaseNamed } from "../../components/data/recovery";
 import {
   type Fingerprints,
   ownTargets,
   planFingerprints,
   releaseOfResource,
   sharedTargets,
-} from "../../components/partial-runs";
+} from "../../components/site/partial-runs";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";

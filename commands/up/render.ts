@@ -1,7 +1,7 @@
 import { posix } from "node:path";
-import { folderAt, planBackups, planCopy, stateBackupPlan } from "../../components/backups";
-import { planDns } from "../../components/dns";
-import { certificateFingerprint, type Route } from "../../components/web";
+import { folderAt, planBackups, planCopy, stateBackupPlan } from "../../components/data/backups";
+import { planDns } from "../../components/addons/dns";
+import { certificateFingerprint, type Route } from "../../components/addons/web";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { bracketed } from "../../provider/text";

@@ -1,8 +1,12 @@
 import { randomBytes } from "node:crypto";
-import { receiverSettings, secretKindOf, secretReceivers } from "../../components/monitoring";
+import {
+  receiverSettings,
+  secretKindOf,
+  secretReceivers,
+} from "../../components/addons/monitoring";
 import { secretSettings, seedSetting } from "../../components/releases";
-import { upsPasswordSetting } from "../../components/ups";
-import { missingDnsVariables } from "../../components/web";
+import { upsPasswordSetting } from "../../components/addons/ups";
+import { missingDnsVariables } from "../../components/addons/web";
 import type { Site } from "../../inventory/site";
 import type { Reader } from "../../provider/kind";
 import { hasPassphrase } from "../pulumi-cli";

@@ -1,5 +1,5 @@
 import { type Host, isNode, type Site } from "../../inventory/site";
-import { apiMeshAddresses, apiName } from "../api-endpoint";
+import { apiMeshAddresses, apiName } from "../common/api-endpoint";
 import type { Layer } from "../layer";
 import type { Demand } from "./capacity";
 import {

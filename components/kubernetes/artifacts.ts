@@ -2,8 +2,8 @@ import { type ArtifactSources, foundArtifact } from "../../artifacts/resolve";
 import type { Architecture, Host, Site } from "../../inventory/site";
 import type { Download } from "../../provider/kinds/artifact/resource";
 import { binaryFolder, binaries } from "./live/node/binaries";
-import { layerArtifactFaults } from "../artifact-faults";
-import type { ComponentFault } from "../refuse";
+import { layerArtifactFaults } from "../common/artifact-faults";
+import type { ComponentFault } from "../common/refuse";
 import { clusterHosts } from "./plan";
 
 /** Where each artifact goes. `strip`: leading path components to drop from an archive, or -1 for a single file. */

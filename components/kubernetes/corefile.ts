@@ -1,5 +1,5 @@
 import { text } from "../../inventory/schema/texts";
-import { type Forwarding, forwardingLines, uncommentedLines } from "../dns/forwarding";
+import { type Forwarding, forwardingLines, uncommentedLines } from "../addons/dns/forwarding";
 
 /** Without these plugins, the cluster has no DNS names, CoreDNS is never ready, or a change waits for its next start. */
 const needed = ["kubernetes", "health", "ready", "reload"];

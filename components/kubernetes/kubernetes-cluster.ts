@@ -17,7 +17,7 @@ import {
   apiName,
   otherApiUrls,
   type WorkstationApi,
-} from "../api-endpoint";
+} from "../common/api-endpoint";
 import { NodeRuntime } from "./node-runtime";
 import {
   clusterHosts,

@@ -7,13 +7,13 @@ import {
   type Site,
   withRole,
 } from "../../inventory/site";
-import { planForwarding } from "../dns/servers";
+import { planForwarding } from "../addons/dns/servers";
 import { interfaceOf, meshMtu } from "../mesh/plan";
 import { dataStopSeconds, longestStopSeconds } from "./live/pods/stopping";
 import { renderCorefile } from "./corefile";
 import type { Flags } from "./hardening";
 import { reservedMemoryMiB } from "./reserved-memory";
-import { apiBalancers, apiName } from "../api-endpoint";
+import { apiBalancers, apiName } from "../common/api-endpoint";
 import { isToleratedByKubeadm } from "./live/addons/dns";
 
 /** One host of the cluster. */

@@ -4,7 +4,7 @@ import { forwardingOf, isIpv6 } from "../host/forwarding";
 import type { PreparationOf } from "../layer";
 import { leastFreeGibibytes } from "./render-kubeadm";
 import { apiPort } from "../../inventory/api-port";
-import { ports } from "../metrics-ports";
+import { ports } from "../common/metrics-ports";
 
 /**
  * What containerd, the kubelet, kube-proxy and kubeadm's preflight checks need on a node. The kubelet reaches logind by

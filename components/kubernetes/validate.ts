@@ -12,7 +12,7 @@ import { quoted } from "../../inventory/one-line";
 import { isQualifiedName } from "../../inventory/schema/kubernetes";
 import { isNode } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
-import { apiName } from "../api-endpoint";
+import { apiName } from "../common/api-endpoint";
 import { defaults } from "./schema";
 import { vxlanPort } from "../host/firewall";
 

@@ -6,7 +6,7 @@ import { Service } from "../../provider/kinds/service/resource";
 import type { ManagedHost } from "../host/managed-host";
 import { ownEnvironment } from "../host/unit-environment";
 import type { Mesh } from "../mesh/mesh";
-import { inMesh, ports } from "../metrics-ports";
+import { inMesh, ports } from "../common/metrics-ports";
 import { planListeners } from "./plan";
 import { ipv6DropIn, renderBalancer } from "./render";
 

@@ -1,8 +1,13 @@
 import { apiPort } from "../../inventory/api-port";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
-import { nearest } from "../api-endpoint";
-import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "../ports/exposed-ports";
+import { nearest } from "../common/api-endpoint";
+import {
+  type ExposedPort,
+  exposedPorts,
+  entryHostsOf,
+  isWebPort,
+} from "../addons/ports/exposed-ports";
 import { gatewayHosts, objectsPort } from "../storage/objects";
 import { homeNetworks } from "../host/home-networks";
 

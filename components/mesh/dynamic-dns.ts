@@ -4,8 +4,8 @@ import { File } from "../../provider/kinds/file/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
-import type { ComponentFault } from "../refuse";
-import type { Secrets } from "../secrets";
+import type { ComponentFault } from "../common/refuse";
+import type { Secrets } from "../common/secrets";
 import { endpointHostOf } from "./endpoint";
 import { dynamicDnsSetting } from "./endpoint-schema";
 import {

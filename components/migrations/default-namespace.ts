@@ -1,7 +1,7 @@
 /** A chart without a `namespace` may have been installed in `default`, where its release and its volumes are still found. */
 import type { Site } from "../../inventory/site";
 import type { Reader } from "../../provider/kind";
-import { findFolders, type Locations } from "../volumes/live/folders";
+import { findFolders, type Locations } from "../data/volumes/live/folders";
 
 /** By name, the charts that do not write their namespace, each with the names of its claims. */
 export type ImpliedNamespaces = Readonly<Record<string, readonly string[]>>;

@@ -1,7 +1,7 @@
 /** A stored state may have a release whose pods no ReleaseCheck has waited for. If they have stopped working since, that fails no run. */
 import type { KubernetesApi } from "../kubernetes/live/api/api";
 import { getFrom, listRevisions, storedRelease } from "../kubernetes/live/api/helm-records";
-import type { Named } from "../lifecycle/steps";
+import type { Named } from "../data/lifecycle/steps";
 
 /** Such a state has no `revision`. */
 export const hasRevision = (stored: object): boolean => "revision" in stored;

@@ -1,5 +1,5 @@
 import type { Describer } from "../../provider/description";
-import type { LayerDescribers } from "../plugin-descriptions";
+import type { LayerDescribers } from "../common/plugin-descriptions";
 import { ownerOfRelease } from "./secrets/secrets";
 
 /** Its ReleaseObjects say what changes and what has drifted, in the inventory's terms. */

@@ -5,7 +5,7 @@ import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import type { Host, Site } from "../../inventory/site";
 import { collapsed } from "../../provider/resource";
-import type { Secrets } from "../secrets";
+import type { Secrets } from "../common/secrets";
 import { renderContextOf } from "./artifacts";
 import { ChartParts } from "./chart-parts";
 import type { ChartFiles } from "./charts/files";

@@ -4,8 +4,8 @@ import {
   type ResolvedArtifact,
 } from "../../artifacts/resolve";
 import type { Host, Site } from "../../inventory/site";
-import { layerArtifactFaults } from "../artifact-faults";
-import type { ComponentFault } from "../refuse";
+import { layerArtifactFaults } from "../common/artifact-faults";
+import type { ComponentFault } from "../common/refuse";
 import { planStorage } from "./plan";
 
 const names = ["cephadm", "ceph"] as const;

@@ -1,6 +1,6 @@
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
-import { nearest } from "../api-endpoint";
+import { nearest } from "../common/api-endpoint";
 import { virtualIpHosts } from "../loadbalancer/virtual-ip-hosts";
 
 /** Port of the gateways and of the load balancers in front of them. It is Ceph's own default. */

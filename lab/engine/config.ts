@@ -1,9 +1,9 @@
 import { parse, stringify } from "yaml";
-import { receiverSettings } from "../../components/monitoring/alerts-schema";
+import { receiverSettings } from "../../components/addons/monitoring/alerts-schema";
 import type { Release } from "../../components/releases/schema";
 import { secretSettings } from "../../components/releases/secrets/secrets";
-import { upsPasswordSetting } from "../../components/ups/schema";
-import { userPasswordSetting } from "../../components/web/access-schema";
+import { upsPasswordSetting } from "../../components/addons/ups/schema";
+import { userPasswordSetting } from "../../components/addons/web/access-schema";
 import { inventoryData } from "../../inventory/parse";
 import { isEncrypted } from "../../inventory/project";
 

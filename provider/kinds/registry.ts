@@ -8,8 +8,13 @@ export type AnyKind = Kind<Record<string, unknown>>;
 
 /** This folder, with the kinds that serve several layers, and the folder `kinds` of each layer. */
 function kindFolders(): string[] {
-  const layers = resolve(__dirname, "../../components");
-  const own = readdirSync(layers).map((layer) => join(layers, layer, "kinds"));
+  const foldersIn = (parent: string) =>
+    readdirSync(parent, { withFileTypes: true })
+      .filter((entry) => entry.isDirectory())
+      .map(({ name }) => join(parent, name));
+  const top = foldersIn(resolve(__dirname, "../../components"));
+  // Folders such as addons/ hold layers.
+  const own = [...top, ...top.flatMap(foldersIn)].map((layer) => join(layer, "kinds"));
   return [__dirname, ...own.filter((folder) => existsSync(folder))];
 }
 

@@ -1,6 +1,6 @@
 /** test/lab/web/access.test.ts compares the list with what a client outside finds. */
 import { expect, test } from "vitest";
-import { forwardingAdvice, planExposure } from "../../components/exposure";
+import { forwardingAdvice, planExposure } from "../../components/site/exposure";
 import { siteOf, stackDocument } from "../support/stacks";
 
 const web = { domain: "example.org", certificates: "own", from: "home", users: ["me"] };

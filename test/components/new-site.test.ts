@@ -1,11 +1,11 @@
 /** The fields that `croft init` writes for a complete site, and `trustSiteCa`. */
 import { describe, expect, test } from "vitest";
-import { planDns } from "../../components/dns/plan";
-import { uncoveredWarnings } from "../../components/lifecycle/data/coverage";
-import { localVolumes } from "../../components/volumes/local";
-import { planWeb } from "../../components/web/plan";
-import { renderStartPage } from "../../components/web/render-start-page";
-import { renderStartServer } from "../../components/web/render-start-server";
+import { planDns } from "../../components/addons/dns/plan";
+import { uncoveredWarnings } from "../../components/data/recovery/coverage";
+import { localVolumes } from "../../components/data/volumes/local";
+import { planWeb } from "../../components/addons/web/plan";
+import { renderStartPage } from "../../components/addons/web/render-start-page";
+import { renderStartServer } from "../../components/addons/web/render-start-server";
 import { remarksOn, smallSite } from "../inventory/support/small-site";
 
 const nfs = "nfs: { host: nuc, directory: /srv/share, mountPoint: /srv/home }\n";

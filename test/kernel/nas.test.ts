@@ -3,10 +3,10 @@
  * twin for its network, and removes it. Not proved here: a maker's NAS, and the engine's part.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { kind } from "../../components/nfs/kinds/nas-export/kind";
-import type { NasExportInputs } from "../../components/nfs/kinds/nas-export/resource";
-import { planNfs } from "../../components/nfs/plan";
-import { renderAutomount, renderMount, renderRemote } from "../../components/nfs/render";
+import { kind } from "../../components/data/nfs/kinds/nas-export/kind";
+import type { NasExportInputs } from "../../components/data/nfs/kinds/nas-export/resource";
+import { planNfs } from "../../components/data/nfs/plan";
+import { renderAutomount, renderMount, renderRemote } from "../../components/data/nfs/render";
 import type { VirtualMachine } from "../../lab/machine/machine";
 import { projectRoot, stackPaths } from "../../lab/paths";
 import { HostSession } from "../../provider/ssh/host-session";

@@ -13,7 +13,7 @@ const program = `
   const pulumi = require("@pulumi/pulumi");
   const kubernetes = require("@pulumi/kubernetes");
   const kubeconfig = require("node:fs").readFileSync("kubeconfig", "utf8");
-  const effects = new (compiled("components/effect-warnings").EffectWarnings)({ releases: [] });
+  const effects = new (compiled("components/site/effect-warnings").EffectWarnings)({ releases: [] });
   const site = new pulumi.ComponentResource("croft:index:Datacentre", "home", {}, { transformations: [effects.watch] });
   const parent = new pulumi.ComponentResource("croft:volumes:Volumes", "volumes", {}, { parent: site });
   const within = { parent, provider: new kubernetes.Provider("home", { kubeconfig }) };
@@ -23,7 +23,7 @@ const program = `
   const replicas = Number(process.env.REPLICAS ?? 1);
   new kubernetes.apps.v1.Deployment("app", { metadata, spec: { ...spec, replicas } }, { ...within, ...withoutStatus });
   const erasure = { directory: "/srv/volumes", erase: [process.env.ERASE ?? "git/old"] };
-  new kubernetes.batch.v1.Job("erase", { metadata, spec: compiled("components/volumes/render").renderErasure(erasure, "x.invalid/sh:1") }, within);
+  new kubernetes.batch.v1.Job("erase", { metadata, spec: compiled("components/data/volumes/render").renderErasure(erasure, "x.invalid/sh:1") }, within);
   site.registerOutputs({ exposure: effects.finish(site, {}) });
 `;
 

@@ -48,8 +48,8 @@ test("no circle of imports joins inventory, components, artifacts or other folde
 });
 
 test("words that import the type Site would close one", () => {
-  const spoilt = new Map(imports).set("components/maas/schema.ts", ["inventory/site.ts"]);
+  const spoilt = new Map(imports).set("components/addons/maas/schema.ts", ["inventory/site.ts"]);
   expect(circles(spoilt)).toContain(
-    "inventory/site.ts > components/schema.ts > components/maas/schema.ts > inventory/site.ts",
+    "inventory/site.ts > components/schema.ts > components/addons/maas/schema.ts > inventory/site.ts",
   );
 });

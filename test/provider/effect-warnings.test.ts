@@ -38,7 +38,7 @@ compiled("provider/grpc/serve").serve(compiled("provider/grpc/late-handlers").la
 
 const PROGRAM = `
 const pulumi = require("@pulumi/pulumi");
-const effects = new (compiled("components/effect-warnings").EffectWarnings)({ releases: [] });
+const effects = new (compiled("components/site/effect-warnings").EffectWarnings)({ releases: [] });
 const parent = new pulumi.ComponentResource("croft:index:Datacentre", "home", {}, { transformations: [effects.watch] });
 const { exposure = {}, ...disks } = JSON.parse(process.env.SITE);
 for (const [name, inputs] of Object.entries(disks))

@@ -10,7 +10,7 @@ import { Sshd } from "./support/sshd";
 const PROGRAM = `
 if (process.env.BROKEN) process.exit(1);
 const { File } = compiled("provider/kinds/file/resource");
-const { LocalVolumes } = compiled("components/volumes/kinds/local-volumes/resource");
+const { LocalVolumes } = compiled("components/data/volumes/kinds/local-volumes/resource");
 const access = JSON.parse(process.env.ACCESS);
 new File("note", { access, path: process.env.NOTE, content: "one\\n" });
 new LocalVolumes("volumes", { hosts: { "wiki/data": access.host }, erased: [], workers: [access] });

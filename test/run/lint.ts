@@ -16,8 +16,8 @@ const cached = (name: string) =>
 
 const packages = [
   "components/kubernetes/live/pods/unkept.py",
-  "components/network-policies/kinds/connections/connections.py",
-  "components/lifecycle/croft_lifecycle",
+  "components/addons/network-policies/kinds/connections/connections.py",
+  "components/data/lifecycle/croft_lifecycle",
   "components/storage/fencing/croft_fencing",
 ].join(" ");
 
@@ -34,7 +34,7 @@ export const linters: readonly Linter[] = [
   },
   {
     name: "ruff format",
-    command: `"$0" format --check --quiet --no-cache ${packages} test/components/*/python`,
+    command: `"$0" format --check --quiet --no-cache ${packages} $(find test/components -type d -name python)`,
     isInstalled: () => existsSync(ruff),
   },
   {

@@ -1,7 +1,7 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { Datacentre } from "../../components/datacentre";
-import type { Secrets } from "../../components/secrets";
+import type { Secrets } from "../../components/common/secrets";
 import type { Site } from "../../inventory/site";
 import { withProjectFiles } from "../../program/project-files";
 

@@ -1,4 +1,4 @@
-import { AppliedSite } from "../../components/partial-runs/kinds/applied-site/resource";
+import { AppliedSite } from "../../components/site/partial-runs/kinds/applied-site/resource";
 import { withoutAccess } from "../../provider/address-book";
 import { detailedDiff } from "../../provider/grpc/detailed-diff";
 import type { Recorded } from "./record";

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { backupConstants } from "../../components/backups/live/places";
+import { backupConstants } from "../../components/data/backups/live/places";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
 import { STAMP } from "../../provider/files/read";
 import { shellScripts } from "../../provider/shell-file";

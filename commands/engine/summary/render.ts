@@ -113,7 +113,7 @@ async function describeChanges({ steps, exposure }: Preview): Promise<DescribedS
   const changes = [...steps.filter(isChange), ...(exposure ? [exposure] : [])];
   if (changes.length === 0) return [];
   // It loads all kinds, which an empty preview can do without.
-  const { loadDescribers } = await import("#components/describers");
+  const { loadDescribers } = await import("#components/site/describers");
   const describers = await loadDescribers();
   return changes.map((step) => describeStep(step, describers));
 }

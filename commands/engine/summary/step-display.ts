@@ -47,5 +47,5 @@ export class StepDisplay {
 
 /** Only for the first change, since loading all kinds would slow down the start of Pulumi. */
 async function loadDescribers(): Promise<Describers> {
-  return (await import("#components/describers")).loadDescribers();
+  return (await import("#components/site/describers")).loadDescribers();
 }

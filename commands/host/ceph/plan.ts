@@ -1,7 +1,7 @@
 /** What the replacement of hosts means for Ceph; pure. */
 import { type ClusterFacts, leavingOsds, planStorage } from "#components/storage/index";
-import { listNames } from "#components/units";
-import { isBackedUp, isInFolders, siteVolumes } from "#components/volumes/index";
+import { listNames } from "#components/common/units";
+import { isBackedUp, isInFolders, siteVolumes } from "#components/data/volumes/index";
 import { type Host, type Site, withRole } from "#inventory/site";
 import { command } from "#inventory/suggest";
 import { isWithin } from "#inventory/validate/mounts";

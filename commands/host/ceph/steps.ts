@@ -8,7 +8,7 @@ import {
   purgeReplaced,
   until,
 } from "#components/storage/index";
-import { counted } from "#components/units";
+import { counted } from "#components/common/units";
 import { mountingHosts } from "#inventory/site";
 import { accessOf } from "#provider/access";
 import { UsageError } from "../../command-line";

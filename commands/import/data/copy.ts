@@ -3,7 +3,7 @@ import { text } from "node:stream/consumers";
 import { shellScripts } from "#provider/shell-file";
 import { rows } from "#provider/text";
 import { UsageError } from "../../command-line";
-import { commandLine, rsyncScript, type Sender } from "#components/lifecycle/data/index";
+import { commandLine, rsyncScript, type Sender } from "#components/data/recovery/index";
 import type { Source } from "./plan";
 
 /** The functions of data.sh. */

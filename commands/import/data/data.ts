@@ -7,16 +7,16 @@ import {
   type Route,
   rsync,
   withLease,
-} from "#components/lifecycle/data/index";
-import { runWatched } from "#components/lifecycle/index";
+} from "#components/data/recovery/index";
+import { runWatched } from "#components/data/lifecycle/index";
 import { isWithin } from "#components/releases/index";
-import { size } from "#components/units";
+import { size } from "#components/common/units";
 import {
   type Place,
   type Volume,
   writableFoldersOn,
   writablePathsOn,
-} from "#components/volumes/index";
+} from "#components/data/volumes/index";
 import { isNode } from "#inventory/site";
 import { accessOf } from "#provider/access";
 import { Pool } from "#provider/ssh/pool";

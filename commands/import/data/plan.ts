@@ -7,11 +7,11 @@ import {
   sharedStorage,
   type Volume,
   volumesOf,
-} from "#components/volumes/index";
+} from "#components/data/volumes/index";
 import type { Site } from "#inventory/site";
 import { didYouMean } from "#inventory/suggest";
 import { UsageError } from "../../command-line";
-import { releaseNamed } from "#components/lifecycle/data/index";
+import { releaseNamed } from "#components/data/recovery/index";
 
 /** A folder of the old machine. */
 export interface Source {

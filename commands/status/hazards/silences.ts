@@ -1,4 +1,4 @@
-import { inMesh, ports } from "#components/metrics-ports";
+import { inMesh, ports } from "#components/common/metrics-ports";
 import type { Host } from "#inventory/site";
 import { DAY_MILLISECONDS, dayOf, type Hazard, type Seen } from "./hazard";
 

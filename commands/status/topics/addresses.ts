@@ -1,7 +1,7 @@
-import { sharedAddressesOf } from "#components/service-addresses/index";
+import { sharedAddressesOf } from "#components/addons/service-addresses/index";
 import { rows, words } from "#provider/text";
-import { counted } from "#components/units";
-import { askedFor, type Survey, type Topic, unknown } from "#components/health/index";
+import { counted } from "#components/common/units";
+import { askedFor, type Survey, type Topic, unknown } from "#components/site/health/index";
 import { statusScript } from "../script";
 
 const text = statusScript("report_arp");

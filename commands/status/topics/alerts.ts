@@ -1,5 +1,5 @@
-import { inMesh, ports } from "#components/metrics-ports";
-import { exampleWebhook, heartbeatAlert, receiverNames } from "#components/monitoring/index";
+import { inMesh, ports } from "#components/common/metrics-ports";
+import { exampleWebhook, heartbeatAlert, receiverNames } from "#components/addons/monitoring/index";
 import {
   askedFor,
   hasTimedOut,
@@ -8,7 +8,7 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "#components/health/index";
+} from "#components/site/health/index";
 import type { Site } from "#inventory/site";
 import { command } from "#inventory/suggest";
 import { statusScript } from "../script";

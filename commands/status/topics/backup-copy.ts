@@ -1,12 +1,12 @@
-import { copyProblem, planCopy } from "#components/backups/index";
+import { copyProblem, planCopy } from "#components/data/backups/index";
 import {
   askedFor,
   type Problem,
   type Questions,
   repairAdvice,
   type Survey,
-} from "#components/health/index";
-import { duration } from "#components/units";
+} from "#components/site/health/index";
+import { duration } from "#components/common/units";
 import type { Host, Site } from "#inventory/site";
 import { statusScript } from "../script";
 

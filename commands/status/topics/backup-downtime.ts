@@ -1,7 +1,7 @@
-import { parseSizeNote, releaseSeries } from "#components/backups/index";
-import { databaseAt, declaredMode, volumeNamed } from "#components/volumes/index";
-import type { Problem, Survey } from "#components/health/index";
-import { duration } from "#components/units";
+import { parseSizeNote, releaseSeries } from "#components/data/backups/index";
+import { databaseAt, declaredMode, volumeNamed } from "#components/data/volumes/index";
+import type { Problem, Survey } from "#components/site/health/index";
+import { duration } from "#components/common/units";
 import { shown } from "#inventory/one-line";
 import { releaseBackupFacts } from "../volume-list";
 

@@ -8,16 +8,16 @@ import {
   releaseSeries,
   serverScript,
   staleHolder,
-} from "#components/backups/index";
+} from "#components/data/backups/index";
 import {
   askedFor,
   type Problem,
   type Questions,
   repairAdvice,
   type Survey,
-} from "#components/health/index";
-import { size } from "#components/units";
-import { mountCheck, parseUnmounted } from "#components/volumes/index";
+} from "#components/site/health/index";
+import { size } from "#components/common/units";
+import { mountCheck, parseUnmounted } from "#components/data/volumes/index";
 import type { Host, Site } from "#inventory/site";
 import { command } from "#inventory/suggest";
 import { rows, words } from "#provider/text";

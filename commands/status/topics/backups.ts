@@ -6,7 +6,7 @@ import {
   planReleaseBackups,
   type ReleaseBackupPlan,
   releaseSeries,
-} from "#components/backups/index";
+} from "#components/data/backups/index";
 import {
   askedFor,
   namesOf,
@@ -15,11 +15,11 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "#components/health/index";
-import { operationOf } from "#components/lifecycle/index";
+} from "#components/site/health/index";
+import { operationOf } from "#components/data/lifecycle/index";
 import { allowAdvice, allows } from "#components/releases/index";
-import { counted, DAY_SECONDS, duration, size } from "#components/units";
-import { isWithRelease } from "#components/volumes/index";
+import { counted, DAY_SECONDS, duration, size } from "#components/common/units";
+import { isWithRelease } from "#components/data/volumes/index";
 import { command } from "#inventory/suggest";
 import type { Answer } from "#provider/kind";
 import { rows } from "#provider/text";

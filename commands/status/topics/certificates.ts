@@ -4,7 +4,7 @@ import {
   renewalDays,
   urgentDays,
 } from "#components/kubernetes/index";
-import { urlOf, webAppRoutes } from "#components/web/index";
+import { urlOf, webAppRoutes } from "#components/addons/web/index";
 import { isNode } from "#inventory/site";
 import {
   askedFor,
@@ -13,9 +13,9 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "#components/health/index";
+} from "#components/site/health/index";
 import { statusScript } from "../script";
-import { DAY_SECONDS, duration } from "#components/units";
+import { DAY_SECONDS, duration } from "#components/common/units";
 
 const questions = { certificates: { text: statusScript("report_certificates") } };
 /** `pulumi up` renews far earlier, but a site that is left alone needs nobody until then. */

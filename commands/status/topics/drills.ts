@@ -1,6 +1,6 @@
-import { planReleaseBackups } from "#components/backups/index";
-import type { Problem, Survey } from "#components/health/index";
-import { duration } from "#components/units";
+import { planReleaseBackups } from "#components/data/backups/index";
+import type { Problem, Survey } from "#components/site/health/index";
+import { duration } from "#components/common/units";
 import { command } from "#inventory/suggest";
 import { releaseBackupFacts } from "../volume-list";
 

@@ -4,8 +4,8 @@ import {
   repairAdvice,
   type Survey,
   type Topic,
-} from "#components/health/index";
-import { describeUnable, READ } from "#components/network-policies/index";
+} from "#components/site/health/index";
+import { describeUnable, READ } from "#components/addons/network-policies/index";
 import { isNode } from "#inventory/site";
 import { rows } from "#provider/text";
 

@@ -1,4 +1,4 @@
-import { askedFor, type Problem, type Topic } from "#components/health/index";
+import { askedFor, type Problem, type Topic } from "#components/site/health/index";
 import {
   choiceAdvice,
   type ForeignIngress,
@@ -6,7 +6,7 @@ import {
   type Ingress,
   openingCommand,
   ownIngressesOf,
-} from "#components/web/index";
+} from "#components/addons/web/index";
 import { statusScript } from "../script";
 
 const question = { text: statusScript("report_foreign_ingresses") };

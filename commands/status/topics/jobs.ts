@@ -6,7 +6,7 @@ import {
   type Survey,
   type Topic,
   unknown,
-} from "#components/health/index";
+} from "#components/site/health/index";
 import { troubleOf } from "#components/kubernetes/index";
 import {
   graceSeconds,
@@ -14,7 +14,7 @@ import {
   type ScheduledJob,
   scheduledJobs,
 } from "#components/releases/index";
-import { counted, duration } from "#components/units";
+import { counted, duration } from "#components/common/units";
 import { rows } from "#provider/text";
 import { statusScript } from "../script";
 

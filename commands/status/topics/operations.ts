@@ -1,12 +1,12 @@
-import { askedFor, type Problem, type Questions, type Survey } from "#components/health/index";
+import { askedFor, type Problem, type Questions, type Survey } from "#components/site/health/index";
 import {
   describeOperation,
   describeOrigin,
   isLive,
   type Lease,
   leaseLabel,
-} from "#components/lifecycle/index";
-import { duration } from "#components/units";
+} from "#components/data/lifecycle/index";
+import { duration } from "#components/common/units";
 import type { Host, Site } from "#inventory/site";
 import { statusScript } from "../script";
 

@@ -5,9 +5,9 @@ import {
   repairAdvice,
   type Survey,
   type Topic,
-} from "#components/health/index";
+} from "#components/site/health/index";
 import { type ClusterObject, shouldRun } from "#components/kubernetes/index";
-import { counted, DAY_SECONDS, duration } from "#components/units";
+import { counted, DAY_SECONDS, duration } from "#components/common/units";
 import { rows } from "#provider/text";
 import { statusScript } from "../script";
 import { runningOperations } from "./operations";

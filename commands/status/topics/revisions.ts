@@ -5,7 +5,7 @@ import {
   repairAdvice,
   type Survey,
   type Topic,
-} from "#components/health/index";
+} from "#components/site/health/index";
 import { shouldRun } from "#components/kubernetes/index";
 import {
   checkedAnnotation,

@@ -5,9 +5,9 @@ import {
   repairAdvice,
   type Topic,
   unknown,
-} from "#components/health/index";
-import { duration } from "#components/units";
-import { planUps, units, type UpsPlan } from "#components/ups/index";
+} from "#components/site/health/index";
+import { duration } from "#components/common/units";
+import { planUps, units, type UpsPlan } from "#components/addons/ups/index";
 import { rows, words } from "#provider/text";
 import { statusScript } from "../script";
 

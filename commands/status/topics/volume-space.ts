@@ -1,8 +1,8 @@
 /** What takes more space than the inventory says: volumes above their size, and the leftovers of restores and moves. */
-import { askedFor, type Problem, type Questions, type Survey } from "#components/health/index";
-import { sharedFilesOf } from "#components/shared-files";
-import { size } from "#components/units";
-import { chartClaims, declaredSizes, pathsOn, planVolumes } from "#components/volumes/index";
+import { askedFor, type Problem, type Questions, type Survey } from "#components/site/health/index";
+import { sharedFilesOf } from "#components/data/shared-files";
+import { size } from "#components/common/units";
+import { chartClaims, declaredSizes, pathsOn, planVolumes } from "#components/data/volumes/index";
 import type { Host, Site } from "#inventory/site";
 import { isWithin } from "#inventory/validate/mounts";
 import { quote } from "#provider/shell-file";

@@ -5,14 +5,14 @@ import {
   releaseOfContainer,
   type Survey,
   type Topic,
-} from "#components/health/index";
+} from "#components/site/health/index";
 import {
   allowedLosses,
   keepingAdvice,
   parseUnkept,
   unkeptProbe,
 } from "#components/kubernetes/index";
-import { foldersAdvice, pathVolumes } from "#components/lifecycle/data/index";
+import { foldersAdvice, pathVolumes } from "#components/data/recovery/index";
 import {
   allowAdvice,
   allows,
@@ -21,7 +21,7 @@ import {
   unmountedProblems,
   writablePaths,
 } from "#components/releases/index";
-import { counted } from "#components/units";
+import { counted } from "#components/common/units";
 import {
   describeMissing,
   directoryOn,
@@ -35,7 +35,7 @@ import {
   sharedStorage,
   volumeHosts,
   volumesDirectory,
-} from "#components/volumes/index";
+} from "#components/data/volumes/index";
 import type { Host, Site } from "#inventory/site";
 import { command } from "#inventory/suggest";
 import { quote } from "#provider/shell-file";

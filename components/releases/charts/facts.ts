@@ -2,7 +2,7 @@ import { posix } from "node:path";
 import { printable } from "#inventory/one-line";
 import { sha256 } from "#provider/text";
 import { annotationsOf, fieldsOf } from "../../kubernetes/live/api/fields";
-import type { ClaimRequest } from "../../volumes/schema";
+import type { ClaimRequest } from "../../data/volumes/schema";
 import type { Released } from "../live/manifest";
 import { differingKeys, leavesOf } from "../upgrade/versions";
 import { chartContainersOf, isLasting } from "./containers";

@@ -7,7 +7,7 @@ import type { ArtifactSources } from "#artifacts/resolve";
 import { packageRoot } from "#inventory/project";
 import type { Site } from "#inventory/site";
 import { command } from "#inventory/suggest";
-import type { ComponentFault } from "../../refuse";
+import type { ComponentFault } from "../../common/refuse";
 import type { Release } from "../schema";
 import type { ChartMetadata } from "../upgrade/versions";
 import { digestWithoutJobs } from "../../migrations/digests";

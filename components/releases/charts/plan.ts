@@ -1,9 +1,9 @@
 import type { ArtifactSources } from "#artifacts/resolve";
 import { isNode, type Site } from "#inventory/site";
 import { accessOf } from "#provider/access";
-import { directoryOn } from "../../volumes/live/local-disk";
-import { localVolumesOf } from "../../volumes/local";
-import { planVolumes, volumeHosts } from "../../volumes/plan";
+import { directoryOn } from "../../data/volumes/live/local-disk";
+import { localVolumesOf } from "../../data/volumes/local";
+import { planVolumes, volumeHosts } from "../../data/volumes/plan";
 import { secretsFileName, type SecretsPlace } from "../live/chart/secrets";
 import type { Release } from "../schema";
 import type { ChartFacts, ChartSource } from "./rendering";

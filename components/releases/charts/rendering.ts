@@ -1,6 +1,6 @@
 /** What a release knows about its rendered chart. */
 import type { Fields } from "../../kubernetes/live/api/fields";
-import type { ClaimRequest } from "../../volumes/schema";
+import type { ClaimRequest } from "../../data/volumes/schema";
 
 /** What Helm needs to render a chart without a cluster, besides its values. */
 export interface ChartSource {

@@ -1,8 +1,8 @@
 /** What Helm would wait for in vain. These are warnings, since the cluster may have a controller that the inventory does not show. */
 import { type Site, withRole } from "#inventory/site";
-import { type ChartClaim, chartClaims, isServedByRelease } from "../../volumes/charts";
-import { hasVolumes, planVolumes } from "../../volumes/plan";
-import { volumesDefaults } from "../../volumes/schema";
+import { type ChartClaim, chartClaims, isServedByRelease } from "../../data/volumes/charts";
+import { hasVolumes, planVolumes } from "../../data/volumes/plan";
+import { volumesDefaults } from "../../data/volumes/schema";
 import type { Release } from "../schema";
 
 export function unservedWarnings(site: Site, release: Release): string[] {

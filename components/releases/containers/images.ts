@@ -3,7 +3,7 @@ import type { ArtifactSources } from "#artifacts/resolve";
 import { taggedImage } from "#inventory/image-reference";
 import { type Architecture, type Host, type Site, withRole } from "#inventory/site";
 import { command } from "#inventory/suggest";
-import type { ComponentFault } from "../../refuse";
+import type { ComponentFault } from "../../common/refuse";
 import type { Release } from "../schema";
 import { allowAdvice, allows } from "../schema/allowances";
 import { type Container, isWithin } from "./containers";

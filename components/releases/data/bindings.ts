@@ -1,11 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import { type Site, withRole } from "#inventory/site";
 import { accessOf } from "#provider/access";
-import { chartClaims } from "../../volumes/charts";
-import { DiskLinks } from "../../volumes/kinds/disk-links/resource";
-import { sharedStorage } from "../../volumes/live/folders";
-import { locationOf, parseLocation } from "../../volumes/live/local-disk";
-import { localVolumes } from "../../volumes/local";
+import { chartClaims } from "../../data/volumes/charts";
+import { DiskLinks } from "../../data/volumes/kinds/disk-links/resource";
+import { sharedStorage } from "../../data/volumes/live/folders";
+import { locationOf, parseLocation } from "../../data/volumes/live/local-disk";
+import { localVolumes } from "../../data/volumes/local";
 import { ChartVolumes } from "../kinds/chart-volumes/resource";
 
 /**

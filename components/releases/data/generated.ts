@@ -2,7 +2,7 @@
 import type { Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { rows, wordAndRest } from "#provider/text";
-import { stackFileAdvice } from "../../secrets";
+import { stackFileAdvice } from "../../common/secrets";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { allowAdvice } from "../schema/allowances";
 import { seedSetting } from "../secrets/secrets";

@@ -1,10 +1,10 @@
 import { type Site, withRole } from "#inventory/site";
 import { accessOf, type HostAccess } from "#provider/access";
-import { sharedFilesOf } from "../../shared-files";
-import { localFolder } from "../../volumes/live/local-disk";
-import { localVolumes, workerOf } from "../../volumes/local";
-import { isPath, isWritten, volumesOf } from "../../volumes/model";
-import { volumesDirectory } from "../../volumes/plan";
+import { sharedFilesOf } from "../../data/shared-files";
+import { localFolder } from "../../data/volumes/live/local-disk";
+import { localVolumes, workerOf } from "../../data/volumes/local";
+import { isPath, isWritten, volumesOf } from "../../data/volumes/model";
+import { volumesDirectory } from "../../data/volumes/plan";
 import { allows } from "../schema/allowances";
 import { isWithin, type Container } from "../containers/containers";
 import type { Release } from "../schema";

@@ -1,7 +1,7 @@
 /** The rule that no container starts on an empty folder while its data are in another one. */
 import { posix } from "node:path";
-import { sharedStorage } from "../../volumes/live/folders";
-import { parseLocation } from "../../volumes/live/local-disk";
+import { sharedStorage } from "../../data/volumes/live/folders";
+import { parseLocation } from "../../data/volumes/live/local-disk";
 import { commandToCopy, type DataHosts, importCommand } from "./copy-advice";
 import {
   containerKey,

@@ -1,9 +1,9 @@
 /** The input `mounts` of ReleaseData: the folder behind each mount of each container, for images and charts alike. */
 import { posix } from "node:path";
 import type { Site } from "#inventory/site";
-import { isSystemPath } from "../../volumes/backup-modes";
-import { sharedStorage } from "../../volumes/live/folders";
-import { type Volume, volumesOf } from "../../volumes/model";
+import { isSystemPath } from "../../data/volumes/backup-modes";
+import { sharedStorage } from "../../data/volumes/live/folders";
+import { type Volume, volumesOf } from "../../data/volumes/model";
 import type { ChartContainer } from "../charts/rendering";
 import type { Release } from "../schema";
 import { dataMountOf, majorOf, presumedMajor } from "../upgrade/postgres/layout";

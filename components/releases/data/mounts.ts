@@ -2,9 +2,9 @@
 import { posix } from "node:path";
 import type { Site } from "#inventory/site";
 import { sortedEntries } from "#inventory/sorted-entries";
-import { type Location, sharedStorage } from "../../volumes/live/folders";
-import { localFolder, parseLocation } from "../../volumes/live/local-disk";
-import { isClaim, type Volume, volumesOf } from "../../volumes/model";
+import { type Location, sharedStorage } from "../../data/volumes/live/folders";
+import { localFolder, parseLocation } from "../../data/volumes/live/local-disk";
+import { isClaim, type Volume, volumesOf } from "../../data/volumes/model";
 import type { Container } from "../containers/containers";
 import type { Release } from "../schema";
 import { fullName, mentionsIn, secretSettings, seedSetting } from "../secrets/secrets";

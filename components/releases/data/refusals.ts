@@ -1,6 +1,6 @@
 import type { Reader } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
-import { findFolders, type Folders } from "../../volumes/live/folders";
+import { findFolders, type Folders } from "../../data/volumes/live/folders";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { formerMounts } from "../../migrations/release-data";
 import { type DataHosts, folderOf } from "./copy-advice";

@@ -5,8 +5,8 @@ import {
   type Location,
   locationsWithFiles,
   sharedStorage,
-} from "../../volumes/live/folders";
-import { directoryOn, parseLocation } from "../../volumes/live/local-disk";
+} from "../../data/volumes/live/folders";
+import { directoryOn, parseLocation } from "../../data/volumes/live/local-disk";
 import { claimMounts, type DataVolumes, isWholeNamespace } from "./mounts";
 
 /** A volume that is not where it was in the last run, or that this run adds. */

@@ -1,6 +1,6 @@
 import { type Host, type Site, withRole } from "#inventory/site";
-import { workerOf } from "../../volumes/local";
-import { claimFolder } from "../../volumes/plan";
+import { workerOf } from "../../data/volumes/local";
+import { claimFolder } from "../../data/volumes/plan";
 import { type Container, isWithin } from "../containers/containers";
 import { podsSharingClaims } from "../containers/jobs";
 import type { Release } from "../schema";

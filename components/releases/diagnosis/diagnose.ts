@@ -3,7 +3,7 @@ import type { HostAccess } from "#provider/access";
 import type { Reader } from "#provider/kind";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { maxListedPods, type Pod } from "../../kubernetes/live/pods/pod";
-import type { Named } from "../../lifecycle/steps";
+import type { Named } from "../../data/lifecycle/steps";
 import { newestRevision } from "../live/record";
 import { podsByWorkload } from "../kinds/release-objects/unready";
 import { itemsAt } from "../upgrade/cluster";

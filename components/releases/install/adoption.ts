@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { getFrom, listRevisions } from "../../kubernetes/live/api/helm-records";
-import type { Named } from "../../lifecycle/steps";
+import type { Named } from "../../data/lifecycle/steps";
 import { lastDeployed } from "../live/record";
 import { versionsIn } from "../upgrade/record";
 import type { Revised } from "../upgrade/changes";

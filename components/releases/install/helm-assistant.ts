@@ -1,6 +1,6 @@
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { getFrom, isUnfinished, type StoredRelease } from "../../kubernetes/live/api/helm-records";
-import type { Named } from "../../lifecycle/steps";
+import type { Named } from "../../data/lifecycle/steps";
 import { findingsAmong } from "../diagnosis/diagnose";
 import { Readiness } from "../kinds/release-check/readiness";
 import { advanceRollout, awaitedObjects, readRollout } from "../kinds/release-check/rollout";

@@ -10,7 +10,7 @@ import {
   storedRelease,
   type StoredRelease,
 } from "../../kubernetes/live/api/helm-records";
-import type { Named } from "../../lifecycle/steps";
+import type { Named } from "../../data/lifecycle/steps";
 
 /** What Helm has recorded about a release. */
 export interface Records {

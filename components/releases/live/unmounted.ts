@@ -1,5 +1,5 @@
 import type { Script } from "#provider/kind";
-import { mountCheck, parseUnmounted } from "../../volumes/live/mount-check";
+import { mountCheck, parseUnmounted } from "../../data/volumes/live/mount-check";
 import { allowAdvice } from "../schema/allowances";
 import type { AwaitedFolder } from "../data/host-folders";
 

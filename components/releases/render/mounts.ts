@@ -1,6 +1,6 @@
 import { sortedEntries } from "#inventory/sorted-entries";
-import type { SharedFiles } from "../../shared-files";
-import { localFolder } from "../../volumes/live/local-disk";
+import type { SharedFiles } from "../../data/shared-files";
+import { localFolder } from "../../data/volumes/live/local-disk";
 import {
   type Container,
   type ContainerVolume,

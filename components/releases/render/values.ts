@@ -1,6 +1,6 @@
 import { isMapping } from "#inventory/is-mapping";
 import type { Architecture, Host } from "#inventory/site";
-import type { SharedFiles } from "../../shared-files";
+import type { SharedFiles } from "../../data/shared-files";
 import type { Container } from "../containers/containers";
 
 /** What rendering the pods needs to know about the site. */

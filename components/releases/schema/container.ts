@@ -3,7 +3,7 @@ import { parseImage } from "#inventory/image-reference";
 import { shown } from "#inventory/one-line";
 import { absolutePath, dnsLabel, labelPattern, mountPoint, text } from "#inventory/schema/texts";
 import { longestStopSeconds } from "../../kubernetes/live/pods/stopping";
-import { localDirectory } from "../../volumes/live/local-disk";
+import { localDirectory } from "../../data/volumes/live/local-disk";
 import { capability } from "../containers/capabilities";
 import { parseSchedule } from "../containers/schedule";
 import { buildField } from "./build";

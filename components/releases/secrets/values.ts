@@ -2,9 +2,9 @@ import * as pulumi from "@pulumi/pulumi";
 import { isMapping } from "#inventory/is-mapping";
 import type { Site } from "#inventory/site";
 import { suggest } from "#inventory/suggest";
-import type { ComponentFault } from "../../refuse";
-import { passwordSetting } from "../../registries/schema";
-import { lastingSecretAdvice, type Secrets } from "../../secrets";
+import type { ComponentFault } from "../../common/refuse";
+import { passwordSetting } from "../../addons/registries/schema";
+import { lastingSecretAdvice, type Secrets } from "../../common/secrets";
 import type { ReleasePlan } from "../plan";
 import {
   fullName,

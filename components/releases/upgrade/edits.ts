@@ -1,6 +1,6 @@
 /** The check of the web apps after an installation, or an edit that is no upgrade. */
 import type { Session } from "#provider/kind";
-import type { Named } from "../../lifecycle/steps";
+import type { Named } from "../../data/lifecycle/steps";
 import { latestPods } from "../diagnosis/diagnose";
 import { lastLogLines } from "../diagnosis/logs";
 import { getFrom } from "../../kubernetes/live/api/helm-records";

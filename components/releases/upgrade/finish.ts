@@ -1,6 +1,6 @@
 import type { Session } from "#provider/kind";
-import { inheritedHolder } from "../../lifecycle/lease";
-import type { Named } from "../../lifecycle/steps";
+import { inheritedHolder } from "../../data/lifecycle/lease";
+import type { Named } from "../../data/lifecycle/steps";
 import { latestPods } from "../diagnosis/diagnose";
 import { lastLogLines } from "../diagnosis/logs";
 import { describeVersions, type Versions } from "./versions";

@@ -1,7 +1,7 @@
 import { parseImage, registryOf, taggedImage } from "#inventory/image-reference";
 import type { Session } from "#provider/kind";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
-import { unlimitedSeconds } from "../../lifecycle/watchdog";
+import { unlimitedSeconds } from "../../data/lifecycle/watchdog";
 import type { Values } from "../render/values";
 import { isBuiltImage } from "../schema/build";
 import { containersIn, podsIn, type Versions } from "./versions";

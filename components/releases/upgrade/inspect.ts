@@ -1,7 +1,7 @@
 import { command } from "#inventory/suggest";
 import type { Inspection } from "#provider/kind";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
-import type { Named } from "../../lifecycle/steps";
+import type { Named } from "../../data/lifecycle/steps";
 import { allowAdvice } from "../schema/allowances";
 import { describeChanges, replacedPods, type Revised } from "./changes";
 import { sameVersions, type Versions } from "./versions";
@@ -9,7 +9,7 @@ import type { ChartInputs } from "../live/chart/render";
 import { describeDowngrades } from "./downgrade";
 import type { UpgradePlan } from "./inputs";
 import { hasClaims, versionsIn } from "./record";
-import { inheritedHolder } from "../../lifecycle/lease";
+import { inheritedHolder } from "../../data/lifecycle/lease";
 import { planConversions } from "./postgres/plan";
 
 /** A release as it is declared. */

@@ -1,8 +1,8 @@
 import { type Host, isTainted, type Site, withRole } from "#inventory/site";
 import { accessOf } from "#provider/access";
 import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
-import { isSystemPath, isWithRelease } from "../../volumes/backup-modes";
-import { isPath, isWritten, volumesOf } from "../../volumes/model";
+import { isSystemPath, isWithRelease } from "../../data/volumes/backup-modes";
+import { isPath, isWritten, volumesOf } from "../../data/volumes/model";
 import { chartRoutes } from "../charts/ingress";
 import { planReadPaths, writablePaths } from "../data/host-folders";
 import { mountsOfRelease } from "../data/mount-plan";

@@ -1,8 +1,8 @@
 import { command } from "#inventory/suggest";
 import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Metadata } from "../../kubernetes/live/api/types";
-import type { Named } from "../../lifecycle/steps";
-import { localDirectory } from "../../volumes/live/local-disk";
+import type { Named } from "../../data/lifecycle/steps";
+import { localDirectory } from "../../data/volumes/live/local-disk";
 import { claimsOf } from "../charts/objects";
 import { releasedObjects } from "../live/manifest";
 import { heldAnnotation } from "../kinds/release-objects/survey";

@@ -4,7 +4,7 @@
  * @see `remove_host` in Ceph's mgr/cephadm/module.py
  */
 import type { Session } from "#provider/kind";
-import { DAY_SECONDS } from "../../units";
+import { DAY_SECONDS } from "../../common/units";
 import { answering, ceph, type CephCommand } from "./commands";
 import type { ClusterFacts, OsdFacts } from "./facts";
 import { purgeAfterRecovery } from "./purge";

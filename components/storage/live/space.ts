@@ -1,5 +1,5 @@
 import type { Session } from "#provider/kind";
-import { size } from "../../units";
+import { size } from "../../common/units";
 import { until } from "./commands";
 import type { ClusterFacts } from "./facts";
 import type { ClusterView, Members } from "./read-cluster";

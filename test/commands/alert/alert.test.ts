@@ -11,12 +11,12 @@ import { createInterface } from "node:readline";
 import { beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { alertCommand, testScript } from "#commands/alert/command";
 import { resultsOf } from "#commands/alert/results";
-import type { Receivers } from "#components/monitoring/alerts-schema";
+import type { Receivers } from "#components/addons/monitoring/alerts-schema";
 import {
   type ReceiverName,
   renderAlertmanager,
   renderSecret,
-} from "#components/monitoring/receivers";
+} from "#components/addons/monitoring/receivers";
 import { openSession } from "../../provider/support/sessions";
 import { Sshd } from "../../provider/support/sshd";
 import { alertServices, botToken, discordPath } from "../../support/alert-services";
@@ -68,7 +68,7 @@ describe.runIf(has("sshd", "alertmanager"))("on a host", () => {
     await once(smtp, "line");
     smtp.on("line", (line) => mails.push(JSON.parse(line) as object));
     const proxy = `http://127.0.0.1:${proxyPort}/`;
-    start("components/monitoring/alert-proxy.py", String(proxyPort), folder).stderr.on(
+    start("components/addons/monitoring/alert-proxy.py", String(proxyPort), folder).stderr.on(
       "data",
       (text) => (proxyLog += String(text)),
     );

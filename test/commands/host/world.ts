@@ -4,7 +4,7 @@ import type { Steps } from "#commands/host/hand-over";
 import type { Replacement } from "#commands/host/journal";
 import type { Content, Findings } from "#commands/host/choose-sources";
 import { archivedName, type HostFolder, type HostVolume, sourceOf } from "#commands/host/transfers";
-import type { StoredBackup } from "#components/lifecycle/data/repositories";
+import type { StoredBackup } from "#components/data/recovery/repositories";
 import type { Versions } from "#components/releases/upgrade/versions";
 
 /** `data` says which writes it has: "live" all of them, "early" those before the stop, and "backup" those of last night. */

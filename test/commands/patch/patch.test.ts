@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parsePatch } from "#commands/patch/command";
 import { patch } from "#commands/patch/patch";
 import type { Steps } from "#commands/patch/steps";
-import type { HealthProblem } from "#components/health/check";
+import type { HealthProblem } from "#components/site/health/check";
 import type { Host, Site } from "#inventory/site";
 import { host, smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";

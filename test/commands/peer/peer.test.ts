@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { parsePeer } from "#commands/peer/command";
 import { writeFiles } from "#commands/peer/files";
 import { type Outputs, planPeer } from "#commands/peer/plan";
-import { planPeerDns } from "#components/dns/plan";
+import { planPeerDns } from "#components/addons/dns/plan";
 import { siteOf, stackDocument } from "../../support/stacks";
 
 const text = "[Interface]\nAddress = 10.66.0.100/24\nMTU = 1420\n";

@@ -5,8 +5,8 @@
 import { expect, test } from "vitest";
 import { parsePower } from "#commands/power/command";
 import { power } from "#commands/power/power";
-import type { HealthProblem } from "#components/health/check";
-import { POWER_OFF } from "#components/power/switch";
+import type { HealthProblem } from "#components/site/health/check";
+import { POWER_OFF } from "#components/addons/power/switch";
 import { pauseFile } from "#components/storage/fencing/places";
 import type { Switch } from "#devices/switches";
 import type { Host, Site } from "#inventory/site";

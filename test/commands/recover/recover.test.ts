@@ -17,7 +17,7 @@ import { formerKeys, unfinishedStack, writeProject } from "#commands/recover/pro
 import { parseSource } from "#commands/recover/source";
 import { fetchState } from "#commands/recover/states";
 import { deriveSigner } from "#commands/state-authentication";
-import { readContext } from "#components/builds/live/context";
+import { readContext } from "#components/addons/builds/live/context";
 import { StandInHost } from "../../components/kubernetes/stand-in-host";
 import { smallSite } from "../../inventory/support/small-site";
 import { Sshd } from "../../provider/support/sshd";

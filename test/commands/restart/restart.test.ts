@@ -1,8 +1,8 @@
-/** The command with canned answers. test/components/lifecycle/python/test_restart.py has the other end. */
+/** The command with canned answers. test/components/data/lifecycle/python/test_restart.py has the other end. */
 import { expect, test } from "vitest";
 import { restart } from "#commands/restart/restart";
 import type { Session } from "#provider/kind";
-import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
+import { stepAnswer, stepOf } from "../../components/data/lifecycle/support/step-answers";
 import { nodes, smallSite } from "../../support/site";
 
 async function restarting(answers: Record<string, unknown>, unkept = "") {

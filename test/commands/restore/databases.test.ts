@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { refusePartOfDatabase } from "#commands/restore/databases";
 import type { SiteContext } from "#commands/site";
-import type { OpenBackup, Selection } from "#components/lifecycle/data/contents";
+import type { OpenBackup, Selection } from "#components/data/recovery/contents";
 import { planContainers } from "#components/releases/containers/containers";
 
 const volumes = {

@@ -11,7 +11,7 @@ import type { Session } from "#provider/kind";
 import { HostSession } from "#provider/ssh/host-session";
 import { Pool } from "#provider/ssh/pool";
 import { Probes } from "#provider/ssh/probes";
-import { stepAnswer, stepOf } from "../../components/lifecycle/support/step-answers";
+import { stepAnswer, stepOf } from "../../components/data/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
 import { has } from "../../support/prerequisites";

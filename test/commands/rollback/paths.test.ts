@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { parseRollback } from "#commands/rollback/command";
 import { pathsToRestore } from "#commands/rollback/paths";
-import type { OpenBackup } from "#components/lifecycle/data/contents";
+import type { OpenBackup } from "#components/data/recovery/contents";
 import { planContainers } from "#components/releases/containers/containers";
 
 const volumes = {

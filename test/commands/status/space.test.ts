@@ -1,6 +1,6 @@
-/** What the status says about the modes and sizes of volumes. test/components/volumes/sizes.test.ts runs the hosts' side. */
+/** What the status says about the modes and sizes of volumes. test/components/data/volumes/sizes.test.ts runs the hosts' side. */
 import { expect, test } from "vitest";
-import { uncoveredWarnings } from "#components/lifecycle/data/coverage";
+import { uncoveredWarnings } from "#components/data/recovery/coverage";
 import { siteOf } from "../../support/stacks";
 import {
   ago,

@@ -2,7 +2,7 @@
 import type { EngineEvent } from "@pulumi/pulumi/automation";
 import { expect, test } from "vitest";
 import { RunLines } from "#commands/engine/summary/run-lines";
-import { loadDescribers } from "#components/describers";
+import { loadDescribers } from "#components/site/describers";
 import { about, step } from "./events";
 
 const type = "croft:releases:Releases$croft:releases:ReleaseCheck";

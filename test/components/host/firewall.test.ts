@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { renderFirewall } from "#components/host/firewall";
 import { planHost } from "#components/host/plan";
 import { layers } from "#components/layers";
-import { apiForWorkstation } from "#components/api-endpoint";
+import { apiForWorkstation } from "#components/common/api-endpoint";
 import type { Host, Site } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { datacentreOf } from "../../support/datacentre";

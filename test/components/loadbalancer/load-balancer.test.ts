@@ -1,7 +1,7 @@
 /** The balancers: their plan, their configuration and their part of the graph. */
 import { expect, test } from "vitest";
 import { planHost } from "#components/host/plan";
-import { apiForPeople } from "#components/api-endpoint";
+import { apiForPeople } from "#components/common/api-endpoint";
 import { virtualIpHosts } from "#components/loadbalancer/virtual-ip-hosts";
 import { webAppUrl, planListeners } from "#components/loadbalancer/plan";
 import { ipv6DropIn, renderBalancer } from "#components/loadbalancer/render";

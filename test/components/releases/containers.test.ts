@@ -13,7 +13,7 @@ import { imageFaults } from "#components/releases/containers/images";
 import { secretValueFaults } from "#components/releases/secrets/values";
 import { claimName, podLabels } from "#components/releases/containers/containers";
 import { generatedSecret } from "#components/releases/secrets/secrets";
-import { claimsVolumes } from "#components/volumes/plan";
+import { claimsVolumes } from "#components/data/volumes/plan";
 import { parseImage } from "#inventory/image-reference";
 import { everyArtifact } from "../../support/artifacts";
 import { recordingOf, siteOf, stackDocument } from "../../support/stacks";

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from "vitest";
 import { siteStopSeconds } from "#components/kubernetes/plan";
 import { renderKubeletFiles } from "#components/kubernetes/render-kubelet";
-import { describeOperation, thisProcess } from "#components/lifecycle/lease";
+import { describeOperation, thisProcess } from "#components/data/lifecycle/lease";
 import { renderContextOf } from "#components/releases/artifacts";
 import { planAwaitedFolders } from "#components/releases/data/host-folders";
 import { helmSecondsOf } from "#components/releases/install/slow-images";
@@ -67,7 +67,7 @@ describe("the stop timeout", () => {
       case $* in *" ps "*) echo 600 5 unknown ;; *" inspect "*) echo "$id" ;; *" stop "*) shift 5; echo "$*" >>"$host/stops" ;; esac`;
     const host = new StandInHost({ crictl, systemctl: ":", sync: ":" });
     await host.run(access("a"), {
-      text: scriptFrom("components/power/power.sh", "end_writers"),
+      text: scriptFrom("components/addons/power/power.sh", "end_writers"),
     });
     expect(host.text("stops")!.trim().split("\n").sort()).toEqual([
       "--timeout 60 5",

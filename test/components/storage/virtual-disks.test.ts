@@ -1,7 +1,7 @@
 /** Virtual disks: their resources and refusals. That kernels and Ceph apply them is shown in test/kernel/virtual-disk. */
 import { beforeEach, expect, test } from "vitest";
 import { planOff } from "#commands/power/plan";
-import { planBackups } from "#components/backups/plan";
+import { planBackups } from "#components/data/backups/plan";
 import { cephKey } from "#components/storage/keys";
 import { kind as image } from "#components/storage/kinds/ceph-disk-image/kind";
 import { clearClusterCache } from "#components/storage/live/read-cluster";

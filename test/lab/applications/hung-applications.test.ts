@@ -4,7 +4,7 @@
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { leaseLabel } from "#components/lifecycle/lease";
+import { leaseLabel } from "#components/data/lifecycle/lease";
 import { chartYaml, deployment, writeFolder } from "../../support/charts";
 import { labImage } from "../support/images";
 import { kubernetes, raiseOwnSite } from "../support/own-site";

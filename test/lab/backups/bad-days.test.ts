@@ -13,7 +13,7 @@ import {
   checkScriptPath,
   configuration,
   home,
-} from "#components/backups/live/places";
+} from "#components/data/backups/live/places";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { declareInitSite } from "../support/init-site";

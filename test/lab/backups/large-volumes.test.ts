@@ -6,7 +6,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { home, releaseSettingsPath } from "#components/backups/live/places";
+import { home, releaseSettingsPath } from "#components/data/backups/live/places";
 import { bookOn } from "../support/book";
 import { shellRelease } from "../support/data-site";
 import { libraryBook, ownBorg, sumBytes, writeFiles } from "../support/library";

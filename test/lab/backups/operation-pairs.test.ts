@@ -1,11 +1,11 @@
 /**
  * Pairs of operations on a MariaDB with a local, `stopped` volume, on the site that `init` writes. The test creates this twin, and removes it. Each test continues
- * where the one before has ended. test/components/lifecycle/pairs.test.ts has many more pairs on a simulated cluster.
+ * where the one before has ended. test/components/data/lifecycle/pairs.test.ts has many more pairs on a simulated cluster.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { releaseSettingsPath, releasesScriptPath } from "#components/backups/live/places";
+import { releaseSettingsPath, releasesScriptPath } from "#components/data/backups/live/places";
 import { bookOn } from "../support/book";
 import { inGate, suiteTest } from "../support/gate";
 import { declareInitSite } from "../support/init-site";

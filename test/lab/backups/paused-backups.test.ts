@@ -3,7 +3,7 @@
  * backups/paused-on-cephfs has shared ones. Not proved: cgroup v2.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { releasesScriptPath } from "#components/backups/live/places";
+import { releasesScriptPath } from "#components/data/backups/live/places";
 import { bookOn } from "../support/book";
 import { shellRelease } from "../support/data-site";
 import { declareInitSite } from "../support/init-site";

@@ -16,11 +16,15 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { kind as image } from "#components/builds/kinds/built-images/kind";
-import type { BuiltImagesInputs } from "#components/builds/kinds/built-images/resource";
-import { kind as kept } from "#components/builds/kinds/kept-images/kind";
-import { readContext } from "#components/builds/live/context";
-import { buildConstants, buildsFolder, registryFolder } from "#components/builds/live/places";
+import { kind as image } from "#components/addons/builds/kinds/built-images/kind";
+import type { BuiltImagesInputs } from "#components/addons/builds/kinds/built-images/resource";
+import { kind as kept } from "#components/addons/builds/kinds/kept-images/kind";
+import { readContext } from "#components/addons/builds/live/context";
+import {
+  buildConstants,
+  buildsFolder,
+  registryFolder,
+} from "#components/addons/builds/live/places";
 import { buildOf } from "#components/releases/schema/build";
 import { shellScripts } from "#provider/shell-file";
 import { folderWith, writeFiles } from "../../support/contexts";
@@ -44,7 +48,7 @@ beforeAll(startBuilder);
 
 /** Runs a command with the functions of KeptImages. */
 function onBuilder(command: string, constants = {}) {
-  const script = shellScripts("components/builds/kinds/kept-images", "kind.sh", {
+  const script = shellScripts("components/addons/builds/kinds/kept-images", "kind.sh", {
     ...buildConstants,
     ...constants,
   });

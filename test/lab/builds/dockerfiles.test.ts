@@ -5,7 +5,7 @@
 import { readFileSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, test } from "vitest";
-import { kind } from "#components/builds/kinds/built-images/kind";
+import { kind } from "#components/addons/builds/kinds/built-images/kind";
 import { folderWith, writeFiles } from "../../support/contexts";
 import {
   built,

@@ -11,7 +11,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { commonAlertTests } from "../../support/alert-rules";
 import { versions } from "#artifacts/versions";
-import { dashboards } from "#components/monitoring/dashboards";
+import { dashboards } from "#components/addons/monitoring/dashboards";
 import { forgottenSilence } from "../support/hazards";
 import { eventually, LabSite } from "../support/site";
 import { lineOf } from "../support/steps";

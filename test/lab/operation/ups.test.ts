@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { type Figure, printFigures } from "#bench/figures";
 import type { Report } from "#commands/status/report";
-import { upsDashboard } from "#components/monitoring/ups";
+import { upsDashboard } from "#components/addons/monitoring/ups";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";
 import { Machines } from "../support/machines";

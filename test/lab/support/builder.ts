@@ -6,11 +6,15 @@ import { vi } from "vitest";
 import { catalogue } from "#artifacts/catalogue";
 import { mirrorPath } from "#artifacts/resolve";
 import { Upstream } from "#artifacts/upstream";
-import { kind as image } from "#components/builds/kinds/built-images/kind";
-import type { BuiltImagesInputs } from "#components/builds/kinds/built-images/resource";
-import { readContext } from "#components/builds/live/context";
-import { buildkitFolder, registryFolder, registryPort } from "#components/builds/live/places";
-import { renderRegistry } from "#components/builds/render";
+import { kind as image } from "#components/addons/builds/kinds/built-images/kind";
+import type { BuiltImagesInputs } from "#components/addons/builds/kinds/built-images/resource";
+import { readContext } from "#components/addons/builds/live/context";
+import {
+  buildkitFolder,
+  registryFolder,
+  registryPort,
+} from "#components/addons/builds/live/places";
+import { renderRegistry } from "#components/addons/builds/render";
 import { buildOf } from "#components/releases/schema/build";
 import { fillFile, httpFolder } from "#lab/mirror/files";
 import { stderrProgress } from "#lab/progress";

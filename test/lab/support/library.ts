@@ -1,5 +1,5 @@
 /** A database beside a library of files, and shell texts for the hosts that have it or its backups. */
-import { borgEnvironment } from "#components/backups/live/borg";
+import { borgEnvironment } from "#components/data/backups/live/borg";
 import { versionedBook } from "./versioned-book";
 
 /**

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { home } from "#components/backups/live/places";
+import { home } from "#components/data/backups/live/places";
 import { expirySetting } from "#lab/twin/debian-sources";
 import { guestbook } from "../support/applications";
 import { RecoverySite } from "../support/recovery";

@@ -4,7 +4,7 @@
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { backupConstants } from "#components/backups/live/places";
+import { backupConstants } from "#components/data/backups/live/places";
 import { invalidateCallback } from "#components/storage/live/fuse-options";
 import { bookOn } from "../support/book";
 import { Ledger, ledgerRelease } from "../support/cephfs/ledger";

@@ -2,8 +2,8 @@
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { readContext } from "#components/builds/live/context";
-import { buildsFolder } from "#components/builds/live/places";
+import { readContext } from "#components/addons/builds/live/context";
+import { buildsFolder } from "#components/addons/builds/live/places";
 import { buildOf } from "#components/releases/schema/build";
 import { folderWith, writeFiles } from "../../support/contexts";
 import { takeOver } from "../support/released";

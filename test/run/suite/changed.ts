@@ -34,7 +34,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     upgrades/application-upgrades applications/failures`,
   "commands/host": recovery,
   "commands/import": migrations,
-  "commands/init": "setup/first-site setup/fresh-machines",
+  "commands/init": "setup/first-site setup/fresh-machines setup/pi-machines",
   "commands/lock": "applications/container-fields setup/first-site",
   "commands/logs": "operation/logs-and-metrics",
   "commands/maas": "setup/maas",
@@ -52,15 +52,16 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "commands/secret": "setup/first-site",
   "commands/status": `operation/hazards operation/status storage/data-guards
     applications/hung-applications`,
-  "commands/trust": "setup/fresh-machines",
+  "commands/trust": "setup/fresh-machines setup/pi-machines",
   "commands/up": "applications/failures builds/builds setup/first-site recovery/recovery",
   "commands/update": "upgrades/application-upgrades upgrades/postgres-upgrade setup/first-site",
   components: `setup/first-up preview/preview-matches-up preview/reverted-inventory setup/destroy
     setup/first-site preview/plain-previews`,
-  "components/backups": `${backups} ${takeovers}`,
-  "components/builds": "builds/builder builds/builds builds/dockerfiles upgrades/released-builds",
-  "components/dns": "network/dns",
-  "components/health": "operation/patch operation/status",
+  "components/data/backups": `${backups} ${takeovers}`,
+  "components/addons/builds":
+    "builds/builder builds/builds builds/dockerfiles upgrades/released-builds",
+  "components/addons/dns": "network/dns",
+  "components/site/health": "operation/patch operation/status",
   "components/host": `hosts/host-kinds preview/drift-core cluster/memory-and-old-state
     hosts/32-bit-userland hosts/lockout network/firewall network/isolation upgrades/debian-upgrade
     hosts/ubuntu-userland kernel/only-host kernel/worker`,
@@ -68,41 +69,44 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     cluster/cluster-outage cluster/dead-host cluster/lost-cluster-state storage/node-guards
     cluster/certificate-renewal cluster/cluster-options cluster/expired-certificates
     cluster/hardening upgrades/kubernetes-upgrade kernel/arm64 applications/scratch-files`,
-  "components/lifecycle": `${upgrades} ${backups} storage/soak`,
+  "components/data/lifecycle": `${upgrades} ${backups} storage/soak`,
+  "components/data/recovery": `${upgrades} ${backups} storage/soak`,
+  "components/common": "setup/first-up",
   "components/loadbalancer": "network/ports network/virtual-ip",
-  "components/logs": "operation/logs-and-metrics",
-  "components/maas": "setup/maas",
+  "components/addons/logs": "operation/logs-and-metrics",
+  "components/addons/maas": "setup/maas",
   "components/mesh": `hosts/lockout web/access network/ipv6-mesh network/mesh-migration
     network/mesh-relay`,
-  "components/metrics-server": "operation/monitoring",
-  "components/monitoring": "operation/alerts operation/logs-and-metrics operation/monitoring",
+  "components/addons/metrics-server": "operation/monitoring",
+  "components/addons/monitoring":
+    "operation/alerts operation/logs-and-metrics operation/monitoring",
   "components/migrations": takeovers,
-  "components/network-policies": `network/isolation kernel/network-policies preview/plain-previews
+  "components/addons/network-policies": `network/isolation kernel/network-policies preview/plain-previews
     upgrades/released-init-site upgrades/released-plain-site`,
-  "components/nfs": "kernel/nas kernel/nfs kernel/nfs-volumes",
-  "components/partial-runs": "applications/failures",
-  "components/ports": "network/ports",
-  "components/power": power,
-  "components/registries": "applications/container-fields",
+  "components/data/nfs": "kernel/nas kernel/nfs kernel/nfs-volumes",
+  "components/site/partial-runs": "applications/failures",
+  "components/addons/ports": "network/ports",
+  "components/addons/power": power,
+  "components/addons/registries": "applications/container-fields",
   "components/releases": `storage/data-rules applications/chart-changes applications/chart-failures
     ${upgrades} storage/data-guards applications/home-assistant
     applications/hung-applications applications/image-releases applications/library-and-jobs
     applications/parallel-releases setup/single-node applications/slow-images preview/killed-releases
     applications/failures`,
   "components/scripts": "hosts/scripts",
-  "components/service-addresses": "network/ports web/routes-and-clients",
+  "components/addons/service-addresses": "network/ports web/routes-and-clients",
   "components/storage": `preview/drift-ceph storage/failover storage/cephfs-consistency
     storage/node-guards storage/object-storage storage/two-storage-hosts storage/soak
     upgrades/ceph-upgrade upgrades/moving-databases kernel/cephfs-consistency kernel/virtual-disk`,
-  "components/ups": "operation/ups",
-  "components/volumes": `storage/chart-volumes setup/growth storage/data-guards
+  "components/addons/ups": "operation/ups",
+  "components/data/volumes": `storage/chart-volumes setup/growth storage/data-guards
     storage/local-and-shared storage/local-volumes storage/volumes`,
-  "components/web": `web/acme web/routes-and-clients web/web web/wildcard-certificate web/access web/ways-in
+  "components/addons/web": `web/acme web/routes-and-clients web/web web/wildcard-certificate web/access web/ways-in
     web/foreign-ingress network/isolation`,
   devices: `setup/maas ${power}`,
   inventory: "twin/isolation setup/first-up setup/first-site setup/shared-stacks",
   lab: "twin/twin twin/isolation setup/first-up setup/pi",
-  "lab/machine": `kernel/arm64 kernel/arm64-control-plane kernel/only-host kernel/worker
+  "lab/machine": `kernel/arm64 kernel/arm64-control-plane kernel/arm64-release kernel/only-host kernel/worker
     kernel/workstation`,
   "lab/plugins": "preview/preview-matches-up applications/chart-life",
   program:
@@ -112,7 +116,7 @@ export const filesByFolder: Readonly<Record<string, string>> = {
     upgrades/released-versions`,
   "provider/ownership": `setup/plain-pulumi ${recovery} upgrades/released-versions`,
   sdk: "applications/library-and-jobs setup/shared-stacks",
-  stacks: `setup/first-up setup/pi setup/optiplex setup/trio setup/towers setup/maas-example
+  stacks: `upgrades/renovate setup/first-up setup/pi setup/optiplex setup/trio setup/towers setup/maas-example
     applications/examples`,
   "test/kernel/support": "kernel/worker",
   "test/lab/support": "applications/application-life setup/first-up",

@@ -29,7 +29,7 @@ beforeEach(() => {
   git(checkout, "init");
   for (const path of [
     ...suiteFiles.map(pathOf),
-    "components/dns/plan.ts",
+    "components/addons/dns/plan.ts",
     "test/lab/network/support/zone.ts",
   ])
     write(path, "first");
@@ -42,13 +42,13 @@ test.each([
   ["README.md", []],
   ["docs/backups.md", []],
   [".ci/run", []],
-  ["test/components/dns/dns.test.ts", []],
+  ["test/components/addons/dns/dns.test.ts", []],
   ["test/lab/web/web.test.ts", []],
   ["test/lab/network/dns.test.ts", ["lab/network/dns"]],
   ["test/lab/network/support/zone.sh", ["lab/network/dns"]],
   ["test/last-passes.json", []],
   ["docs/first-site.md", ["lab/setup/first-site"]],
-  ["components/dns/plan.ts", both],
+  ["components/addons/dns/plan.ts", both],
   ["lab/twin/image/init.sh", both],
   ["package-lock.json", both],
   ["Pulumi.yaml", both],
@@ -74,10 +74,10 @@ test("a result on the stand-in does not count for the original plugin", () =>
 test("--changed selects a slow integration test by its folders", () => {
   const concerned = (path: string) =>
     filesConcerned(checkout, suiteFiles, [path]).map(({ name }) => name);
-  expect(concerned("components/lifecycle/data/rsync.ts")).toContain(
-    "components/lifecycle/restore-faults",
+  expect(concerned("components/data/recovery/rsync.ts")).toContain(
+    "components/data/lifecycle/restore-faults",
   );
-  expect(concerned("components/dns/plan.ts")).toEqual(["lab/network/dns"]);
+  expect(concerned("components/addons/dns/plan.ts")).toEqual(["lab/network/dns"]);
   expect(
     Object.values(slowIntegrationTests)
       .flat()
@@ -90,8 +90,8 @@ test("--changed sees new, edited and moved files, and commits since another", ()
     filesConcerned(checkout, suiteFiles, changedPaths(checkout, since)).map(({ name }) => name);
   write("docs/backups.md", "new");
   expect(concerned()).toEqual([]);
-  write("components/ups/live/new.ts", "new");
-  git(checkout, "mv", "components/dns/plan.ts", "docs/plan.ts");
+  write("components/addons/ups/live/new.ts", "new");
+  git(checkout, "mv", "components/addons/dns/plan.ts", "docs/plan.ts");
   expect(concerned()).toEqual(["lab/network/dns", "lab/operation/ups"]);
   commit();
   write("docs/first-site.md", "second");
@@ -112,7 +112,11 @@ test("the table of folders has every folder of the product, and every file of th
   const tracked = new Set(git(".", "ls-tree", "-d", "--name-only", "HEAD").split("\n"));
   const folders = [
     ...foldersIn(".").filter((folder) => tracked.has(folder) && isShared(`${folder}/`)),
-    ...["commands", "components"].flatMap(foldersIn),
+    ...["commands", "components"]
+      .flatMap(foldersIn)
+      .flatMap((folder) =>
+        /^components\/(data|addons|site)$/.test(folder) ? foldersIn(folder) : folder,
+      ),
   ];
   expect(folders.filter((folder) => !(folder in filesByFolder))).toEqual([]);
   expect([...new Set(Object.values(filesByFolder).flatMap(namesIn))].sort()).toEqual(

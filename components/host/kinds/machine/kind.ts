@@ -9,7 +9,7 @@ import {
 } from "./facts";
 import type { MachineInputs } from "./resource";
 import { KEEP_HOSTS_FILE, NAME, READ } from "./shell";
-import { awake, powerOf, start, stop, stopFaults } from "#components/power/stopped-host";
+import { awake, powerOf, start, stop, stopFaults } from "#components/addons/power/stopped-host";
 import { START_AT_BOOT } from "./ssh-server";
 
 export const kind: Kind<MachineInputs> = {

@@ -3,7 +3,7 @@ import type { Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { OfflineError } from "#provider/ssh/errors";
 import { bracketed } from "#provider/text";
-import { backupSeconds, backupConstants } from "#components/backups/live/places";
+import { backupSeconds, backupConstants } from "#components/data/backups/live/places";
 import { departureFault, type EtcdMember, parseMembers } from "../etcd/etcd";
 import type { NodeInputs } from "../inputs";
 import { readyControlPlane, controlPlaneStatuses } from "./members";

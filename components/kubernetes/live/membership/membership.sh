@@ -1,6 +1,6 @@
 # Joining and leaving.
 
-. ../../../backups/live/borg.sh
+. ../../../data/backups/live/borg.sh
 . ../pods/containers.sh
 . ../etcd/etcd.sh
 . ../node/kubelet.sh

@@ -1,6 +1,6 @@
 # The steps of a node's upgrade.
 
-. ../../../backups/live/borg.sh
+. ../../../data/backups/live/borg.sh
 . ../node/kubelet.sh
 . ../node/node.sh
 

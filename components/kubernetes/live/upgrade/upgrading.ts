@@ -1,7 +1,7 @@
 import type { HostAccess } from "#provider/access";
 import type { Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
-import { backupSeconds, backupConstants } from "#components/backups/live/places";
+import { backupSeconds, backupConstants } from "#components/data/backups/live/places";
 import { whileReplacingAddons } from "../addons/addons";
 import { transientConfigFile, transientConfigLines } from "../node/files";
 import type { NodeInputs } from "../inputs";

@@ -1,7 +1,7 @@
 import { annotationsOf, type Fields, without } from "#components/kubernetes/live/api/fields";
 import type { core, FromApi, Metadata } from "#components/kubernetes/live/api/types";
 import { provisionerName } from "#components/kubernetes/provisioner-name";
-import { localFolder } from "#components/volumes/live/local-disk";
+import { localFolder } from "#components/data/volumes/live/local-disk";
 import type { LocalClaim } from "./resource";
 
 /** A PersistentVolume or a claim. */

@@ -1,4 +1,4 @@
-import { databaseAt } from "#components/volumes/database-folders";
+import { databaseAt } from "#components/data/volumes/database-folders";
 import { containersOf, isReady, type Pod } from "#components/kubernetes/live/pods/pod";
 import { hasFailed } from "../../diagnosis/diagnose";
 import { type Finding, findingsOf, keepsRunning, specOf } from "../../diagnosis/findings";

@@ -2,8 +2,8 @@ import type { Kind, Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { drainRefusals } from "#components/kubernetes/live/pods/unkept";
 import { defaultNamespaceRefusals } from "#components/migrations/default-namespace";
-import { sharedStorage } from "#components/volumes/live/folders";
-import { directoryOn, parseLocation } from "#components/volumes/live/local-disk";
+import { sharedStorage } from "#components/data/volumes/live/folders";
+import { directoryOn, parseLocation } from "#components/data/volumes/live/local-disk";
 import { recordGenerated, seedRefusals } from "../../data/generated";
 import { locationOfClaim } from "../../data/mounts";
 import {

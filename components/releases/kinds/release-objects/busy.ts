@@ -11,7 +11,7 @@ import {
   leasePath,
   operationOf,
   refuseIfRunsPulumi,
-} from "#components/lifecycle/lease";
+} from "#components/data/lifecycle/lease";
 
 type Api = Pick<KubernetesApi, "request">;
 

@@ -7,7 +7,7 @@ import {
   type Revision,
   type StoredRelease,
 } from "#components/kubernetes/live/api/helm-records";
-import { describeOperation, type Lease } from "#components/lifecycle/lease";
+import { describeOperation, type Lease } from "#components/data/lifecycle/lease";
 import { defaultNamespaceRefusal } from "#components/migrations/default-namespace";
 import { takenOverAs } from "#components/migrations/helm-wait";
 import { asActivity } from "../../install/activity";

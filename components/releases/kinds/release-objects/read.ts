@@ -3,7 +3,7 @@ import { poll } from "#provider/poll";
 import { firstThenOthers } from "#provider/silence";
 import { KubernetesApi, RefusedError, SilentApiError } from "#components/kubernetes/live/api/api";
 import { credentialsOf } from "#components/kubernetes/live/api/kubeconfig";
-import { type Lease } from "#components/lifecycle/lease";
+import { type Lease } from "#components/data/lifecycle/lease";
 import type { Versions } from "../../upgrade/versions";
 import { foreignLease } from "./busy";
 import { resetContainers } from "./containers";

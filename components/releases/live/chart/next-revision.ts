@@ -2,7 +2,7 @@
 import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
 import { getFrom, type StoredRelease } from "#components/kubernetes/live/api/helm-records";
-import type { Named } from "#components/lifecycle/steps";
+import type { Named } from "#components/data/lifecycle/steps";
 import { type ObjectChange, objectChanges } from "../../charts/changes";
 import { isController } from "../../charts/containers";
 import { at, hookEventsOf, listAt } from "../../charts/objects";

@@ -8,7 +8,7 @@ import { pollUntil } from "#provider/poll";
 import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import type { Metadata } from "#components/kubernetes/live/api/types";
-import type { Named } from "#components/lifecycle/steps";
+import type { Named } from "#components/data/lifecycle/steps";
 import { nameOf } from "../../charts/objects";
 import { diagnosePods, hasFailed, latestPodsOf, renderDiagnoses } from "../../diagnosis/diagnose";
 import type { ReleaseCheckInputs } from "../../kinds/release-check/resource";

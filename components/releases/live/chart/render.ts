@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { projectFolder } from "#inventory/project";
 import { isUnknown } from "#provider/grpc/sentinels";
 import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
-import type { Named } from "#components/lifecycle/steps";
+import type { Named } from "#components/data/lifecycle/steps";
 import {
   helmBinary,
   helmOptions,

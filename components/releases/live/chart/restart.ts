@@ -10,7 +10,7 @@ import {
   listRevisions,
   type StoredRelease,
 } from "#components/kubernetes/live/api/helm-records";
-import type { Named } from "#components/lifecycle/steps";
+import type { Named } from "#components/data/lifecycle/steps";
 import { at } from "../../charts/objects";
 import { usersOfOwnSecret } from "../../charts/restarts";
 import { markUnchecked } from "../../kinds/release-check/passed";

@@ -8,7 +8,7 @@ import type { Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { type Fields, without } from "#components/kubernetes/live/api/fields";
 import type { Get } from "#components/kubernetes/live/api/helm-records";
-import type { Named } from "#components/lifecycle/steps";
+import type { Named } from "#components/data/lifecycle/steps";
 import type { GeneratedKeys } from "../../charts/rendering";
 import { secretDataOf } from "../../charts/objects";
 import { type Released, releasedObjects } from "../manifest";

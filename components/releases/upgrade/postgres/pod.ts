@@ -4,7 +4,7 @@ import { renderVars } from "#provider/ssh/script";
 import { rows } from "#provider/text";
 import { type Pod, troubleOf } from "#components/kubernetes/live/pods/pod";
 import { nodeConstants } from "#components/kubernetes/live/shell";
-import type { Named } from "#components/lifecycle/steps";
+import type { Named } from "#components/data/lifecycle/steps";
 import { listAt } from "../../charts/objects";
 import { filled, literally, type Values } from "../../render/values";
 import { pullSecretOf } from "../../secrets/secrets";

@@ -1,8 +1,8 @@
 import type { Session } from "#provider/kind";
 import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
-import type { Operation } from "#components/lifecycle/operation";
-import type { Named } from "#components/lifecycle/steps";
-import { folderConstants } from "#components/volumes/live/folders";
+import type { Operation } from "#components/data/lifecycle/operation";
+import type { Named } from "#components/data/lifecycle/steps";
+import { folderConstants } from "#components/data/volumes/live/folders";
 import { lastDeployed } from "../../live/record";
 import type { Declared } from "../inspect";
 import type { Cluster } from "../cluster";

@@ -1,7 +1,7 @@
 import type { HostAccess } from "#provider/access";
 import type { Kind, Reader, Session } from "#provider/kind";
 import { shellFile, shellScripts } from "#provider/shell-file";
-import { backupConstants, longestBackupSeconds } from "#components/backups/live/places";
+import { backupConstants, longestBackupSeconds } from "#components/data/backups/live/places";
 import { changeNode } from "#components/kubernetes/live/node/drain";
 import { readyControlPlane } from "#components/kubernetes/live/membership/members";
 import { nodeConstants } from "#components/kubernetes/live/shell";

@@ -1,6 +1,6 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { ManagedHost } from "#components/host/managed-host";
-import { sharedFilesOf } from "#components/shared-files";
+import { sharedFilesOf } from "#components/data/shared-files";
 import type { Site } from "#inventory/site";
 import { File } from "#provider/kinds/file/resource";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { planPolicies } from "#components/network-policies/plan";
+import { planPolicies } from "#components/addons/network-policies/plan";
 import { planEdits } from "#components/releases/charts/plan";
 import { postRender } from "#components/releases/charts/post-render";
 import { deployment } from "#test/support/charts";

@@ -1,0 +1,26 @@
+import { z } from "zod";
+import { dnsLabel } from "#inventory/schema/texts";
+import { section } from "#inventory/sections";
+
+export interface BuildSettings {
+  /** Names of workers, at most one for each architecture. */
+  readonly hosts: readonly string[];
+}
+
+export const buildsSection = section(
+  z
+    .strictObject({
+      hosts: z
+        .array(dnsLabel)
+        .describe(
+          "The workers that build images and keep them in a registry, at most one for each architecture. For any " +
+            "other architecture, it is the first worker by name.",
+        )
+        .meta({ examples: [["node1"]] }),
+    })
+    .optional()
+    .describe(
+      "Where the images of containers with `build` are [built](builds.md). They do not need this section.",
+    ),
+  (builds): BuildSettings | undefined => builds,
+);

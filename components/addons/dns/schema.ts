@@ -1,0 +1,46 @@
+import { z } from "zod";
+import { canonical } from "#inventory/network";
+import { ipAddress } from "#inventory/schema/texts";
+import { section } from "#inventory/sections";
+
+export interface Dns {
+  /** Names of the hosts that run a DNS server. @default absent: two at home, balancers first */
+  readonly hosts?: readonly string[];
+  /** Addresses of the upstream servers, which resolve all other names. @default [] the router */
+  readonly upstream: readonly string[];
+}
+
+const schema = z
+  .strictObject({
+    hosts: z
+      .array(z.string())
+      .min(1, { error: "is empty; remove it to let Croft choose" })
+      .optional()
+      .describe(
+        "Hosts that run a DNS server. By default, two hosts at home are chosen: load balancers first, then control " +
+          "planes, each in name order.",
+      )
+      .meta({ examples: [["pi1", "pi2"]] }),
+    upstream: z
+      .array(ipAddress("9.9.9.9"))
+      .min(1, { error: "is empty; remove it to use the router" })
+      .optional()
+      .describe(
+        "Addresses of the upstream DNS servers, which resolve all other names. The default is the router, that is, " +
+          "each host's default gateway.",
+      )
+      .meta({ examples: [["9.9.9.9", "149.112.112.112"]] }),
+  })
+  .describe(
+    "DNS servers for the home network and the pods. They resolve the names of hosts, neighbours, web apps, and " +
+      "releases that have an `address`. `dns: {}` is enough to enable them.",
+  );
+
+export const dnsSection = section(
+  schema.optional(),
+  (dns): Dns | undefined =>
+    dns && {
+      ...(dns.hosts && { hosts: dns.hosts }),
+      upstream: (dns.upstream ?? []).map(canonical),
+    },
+);

@@ -1,0 +1,16 @@
+import { artifactFaults, type ArtifactSources } from "#artifacts/resolve";
+import { isNode, type Site } from "#inventory/site";
+import type { ComponentFault } from "../../common/refuse";
+
+/** None for a site without `kubernetes.metricsServer`. */
+export function metricsServerArtifactFaults(
+  site: Site,
+  sources: ArtifactSources,
+): ComponentFault[] {
+  if (!site.kubernetes?.metricsServer) return [];
+  const architectures = new Set(site.hosts.filter(isNode).map(({ architecture }) => architecture));
+  return artifactFaults(
+    sources,
+    [...architectures].map((architecture) => ({ name: "metrics-server", architecture })),
+  );
+}

@@ -1,0 +1,186 @@
+import {
+  type ValidationContext,
+  type LayerValidation,
+  type Listener,
+  tcp,
+} from "#inventory/validate/contract";
+import { allListeners } from "#inventory/validate/ports";
+import type { Draft, DraftHost } from "#inventory/draft";
+import type { Finding } from "#inventory/fault";
+import { isNode } from "#inventory/site";
+import { ports as monitoringPorts } from "../../common/metrics-ports";
+import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "./exposed-ports";
+import { deadEndFindings } from "./validate-containers";
+import { policyFindings } from "./validate-policy";
+
+const allPorts = ({ inventory }: Draft): ExposedPort[] =>
+  Object.entries(inventory.releases ?? {}).flatMap(([name, config]) => exposedPorts(name, config));
+
+function listeningHosts({ hosts }: Draft, exposed: ExposedPort): readonly DraftHost[] {
+  const nodes = exposed.nodePort === undefined ? hosts.filter(isNode) : [];
+  return [...entryHostsOf(hosts, exposed), ...nodes];
+}
+
+/** Only 80, 443 and node ports, to which others have to give way. Any other clash is reported once, at the release. */
+function portsListeners(draft: Draft, host: DraftHost): Listener[] {
+  return allPorts(draft).flatMap((exposed) => {
+    const { release, port, nodePort } = exposed;
+    return tcp(
+      `releases.${release}`,
+      ...(isWebPort(port) && listeningHosts(draft, exposed).includes(host) ? [port] : []),
+      ...(nodePort !== undefined && isNode(host) ? [nodePort] : []),
+    );
+  });
+}
+
+function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
+  const { inventory } = draft;
+  const all = allPorts(draft);
+  const others = layers.filter((layer) => layer !== portsValidation);
+  return [
+    ...all.flatMap((exposed, index): Finding[] => {
+      const { entry, path, field } = exposed;
+      if ("web" in inventory && isWebPort(entry.port!))
+        return field === "port" ? [besideWeb(draft, exposed)] : [];
+      const before = all.slice(0, index);
+      const reason =
+        tlsReason(draft, exposed, before) ??
+        usedReason(exposed, before, all) ??
+        takenReason(draft, others, exposed);
+      return [
+        ...(reason === undefined ? [] : [{ path: [...path, field], reason }]),
+        ...nodePortFindings(exposed, before),
+      ];
+    }),
+    ...deadEndFindings(draft),
+    ...policyFindings(draft),
+  ];
+}
+
+function besideWeb({ inventory }: Draft, { release, service, path }: ExposedPort): Finding {
+  const instead =
+    inventory.releases?.[release]?.page !== undefined
+      ? "remove this, since the release has a `page`"
+      : path.at(-1) === "expose"
+        ? `write \`page: { name: ${release}, service: ${service}, port: 80 }\` instead, with name and port of its Service`
+        : "remove this, and give the release a `page`";
+  return { path, reason: `\`web\` takes ports 80 and 443; ${instead}` };
+}
+
+const pagesAdvice = "write a `page` for each of them in place of `expose`, and a `web` section";
+
+/** The Service keeps its port, whichever port is exposed to clients. */
+function portAdvice({ port, nodePort, entry }: ExposedPort): string {
+  return nodePort === undefined && entry.servicePort === undefined
+    ? `write another, with \`servicePort: ${port}\``
+    : "write another";
+}
+
+function tlsReason(
+  draft: Draft,
+  exposed: ExposedPort,
+  before: readonly ExposedPort[],
+): string | undefined {
+  const { entry, field, port } = exposed;
+  if (field === "tlsNodePort") {
+    if (entry.port === 80) return undefined;
+    const mayMove = entry.port === 443 && !before.some((other) => other.port === 80);
+    return `is for port 443 beside port 80; ${mayMove ? "write port: 80, or " : ""}remove this`;
+  }
+  const plain = port === 443 ? plainTwin(draft, exposed) : undefined;
+  return (
+    plain &&
+    `passes TLS through, but releases.${plain} answers with plain HTTP from the same chart; ${pagesAdvice}`
+  );
+}
+
+/**
+ * Another release on port 80 that differs from this one only in its node port: one server does not speak both HTTP and TLS
+ * on a port.
+ */
+function plainTwin(draft: Draft, own: ExposedPort): string | undefined {
+  const containerOf = ({ release, nodePort }: ExposedPort) => {
+    const { chart, version, values = {} } = draft.inventory.releases?.[release] ?? {};
+    return JSON.stringify([chart, version, values]).replaceAll(String(nodePort), "");
+  };
+  if (own.nodePort === undefined) return undefined;
+  return allPorts(draft).find(
+    (other) =>
+      other.release !== own.release &&
+      other.port === 80 &&
+      other.entry.tlsNodePort === undefined &&
+      containerOf(other) === containerOf(own),
+  )?.release;
+}
+
+function usedReason(
+  exposed: ExposedPort,
+  before: readonly ExposedPort[],
+  all: readonly ExposedPort[],
+): string | undefined {
+  const { port, release } = exposed;
+  const other =
+    before.find((candidate) => candidate.port === port) ??
+    all.find((other) => other !== exposed && other.nodePort === port);
+  if (other === undefined) return undefined;
+  const advice = isWebPort(port) && other.release !== release ? pagesAdvice : portAdvice(exposed);
+  return `${port} is already used by releases.${other.release}; ${advice}`;
+}
+
+function takenReason(
+  draft: Draft,
+  layers: readonly LayerValidation[],
+  exposed: ExposedPort,
+): string | undefined {
+  const { port } = exposed;
+  if (isWebPort(port)) return undefined;
+  for (const host of listeningHosts(draft, exposed)) {
+    const who =
+      allListeners(draft, layers, host).find(
+        (listener) => listener.protocol === "tcp" && listener.port === port,
+      )?.who ?? userInMesh(draft, host, port);
+    if (who !== undefined)
+      return `${port} is taken by ${who} on ${host.name}; ${portAdvice(exposed)}`;
+  }
+  return undefined;
+}
+
+/** What listens on a host's mesh address only. kube-proxy would silently take over its connections. */
+function userInMesh({ inventory }: Draft, { roles }: DraftHost, port: number): string | undefined {
+  // Ceph's ms_bind_port_min and ms_bind_port_max.
+  if (roles.includes("storage") && port >= 6800 && port <= 7568) return "Ceph (6800 to 7568)";
+  const { exporter, balancer, ceph, prometheus, alertmanager, power, pods, probe } =
+    monitoringPorts;
+  const isMonitoringPort = [
+    exporter,
+    ...(roles.includes("load-balancer") ? [balancer] : []),
+    ...(roles.includes("storage") ? [ceph] : []),
+    ...(roles.includes("monitoring") ? [prometheus, alertmanager, power, pods, probe] : []),
+  ].includes(port);
+  return inventory.monitoring !== undefined && isMonitoringPort ? "monitoring" : undefined;
+}
+
+function nodePortFindings(
+  { nodePort, entry, path, field }: ExposedPort,
+  before: readonly ExposedPort[],
+): Finding[] {
+  if (nodePort === undefined) return [];
+  const findings: Finding[] = (["service", "servicePort"] as const)
+    .filter((key) => field === "port" && entry[key] !== undefined)
+    .map((key) => ({
+      path: [...path, key],
+      reason: "has no effect with `nodePort`, which already selects a Service; remove this",
+    }));
+  const other = before.find((port) => port.nodePort === nodePort);
+  if (other !== undefined)
+    findings.push({
+      path: [...path, field === "port" ? "nodePort" : field],
+      reason: `${nodePort} is already used by releases.${other.release}; write another`,
+    });
+  return findings;
+}
+
+export const portsValidation: LayerValidation = {
+  findings: portsFindings,
+  listeners: portsListeners,
+};

@@ -1,0 +1,21 @@
+import type { Finding } from "#inventory/fault";
+import { isRegistry } from "#inventory/image-reference";
+import type { LayerValidation } from "#inventory/validate/contract";
+
+function hostReason(written: string): string | undefined {
+  const bare = written
+    .toLowerCase()
+    .replace(/^\w+:\/\/|\/.*/g, "")
+    .replace(/^(index|registry-1|hub)\.docker\.(io|com)$/, "docker.io");
+  if (!isRegistry(bare))
+    return "is not the host of a registry; rename it to one like ghcr.io or nas:5000";
+  return bare === written ? undefined : `is not the host as images name it; rename it to ${bare}`;
+}
+
+export const registriesValidation: LayerValidation = {
+  findings: ({ inventory }) =>
+    Object.keys(inventory.registries ?? {}).flatMap((host): Finding[] => {
+      const reason = hostReason(host);
+      return reason === undefined ? [] : [{ path: ["registries", host], reason }];
+    }),
+};

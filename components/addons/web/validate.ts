@@ -1,0 +1,151 @@
+import type { Draft, DraftHost } from "#inventory/draft";
+import { type Finding, pathText } from "#inventory/fault";
+import { domainName } from "#inventory/schema/texts";
+import {
+  type LayerValidation,
+  type Listener,
+  tcp,
+  type ValidationContext,
+} from "#inventory/validate/contract";
+import { workerFindings } from "#inventory/validate/roles";
+import { apex, draftPages } from "../../releases/schema/page";
+import { draftContainers, found } from "../../releases/validate/drafts";
+import { hasStartPage } from "./schema";
+import { accessFindings } from "./validate-access";
+import { formerDomainFindings } from "./validate-former-domain";
+import { outsideFindings } from "./validate-outside";
+import { tunnelFindings } from "./validate-tunnel";
+
+/** Traefik on the workers, and the balancers in front of it. */
+function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+  const serves = roles.includes("load-balancer") || roles.includes("worker");
+  return inventory.web !== undefined && serves ? tcp("web", 80, 443) : [];
+}
+
+/** Domains that only mean something inside a network. */
+const unowned = /(^|\.)(internal|local|localhost|lan|home|home\.arpa|test|invalid)$/i;
+
+/** Why a text is not a domain that Let's Encrypt can certify; undefined if it is. */
+export const ownedDomainFault = (domain: string): string | undefined =>
+  domainName.safeParse(domain).error?.issues[0]?.message ??
+  (unowned.test(domain) || !domain.includes(".")
+    ? `${domain} is unknown outside your network; write a domain that you own, like example.org`
+    : undefined);
+
+/** What Let's Encrypt needs, and the site's own CA does not. */
+function certificateFindings({ inventory, isRefused }: Draft): Finding[] {
+  const { certificates, email, acme, dnsProvider, dnsResolvers, domain = "" } = inventory.web ?? {};
+  const certifiable = acme !== undefined || isRefused(["web", "acme"]) || !unowned.test(domain);
+  if (certificates === "own")
+    return Object.entries({ email, acme, dnsProvider }).flatMap(([field, value]) =>
+      value === undefined
+        ? []
+        : [
+            {
+              path: ["web", field],
+              reason: `is for \`certificates: letsencrypt\`; ${certifiable ? "write that, or " : ""}remove this`,
+            },
+          ],
+    );
+  if (certificates !== "letsencrypt" || certifiable) return [];
+  const needless = Object.entries({ email, dnsProvider, dnsResolvers })
+    .flatMap(([field, value]) => (value === undefined ? [] : [`\`${field}\``]))
+    .join(" and ");
+  const reason = `${domain} is unknown outside your network, so Let's Encrypt cannot issue certificates for it; write a domain that you own, or \`certificates: own\`${needless && ` without ${needless}`}`;
+  return [{ path: ["web", "domain"], reason }];
+}
+
+function resolverFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
+  if (web?.dnsResolvers === undefined || web.dnsProvider || isRefused(["web", "dnsProvider"]))
+    return [];
+  return [{ path: ["web", "dnsResolvers"], reason: "is for a `dnsProvider`; remove this" }];
+}
+
+/** Fields that do not work with every kind of certificate. */
+function issuerFindings(draft: Draft): Finding[] {
+  const { web } = draft.inventory;
+  const lacksCa = web ? web.certificates === "letsencrypt" : !draft.isRefused(["web"]);
+  return draftContainers(draft).flatMap(({ path, config }) =>
+    found(
+      [...path, "trustSiteCa"],
+      config.trustSiteCa && lacksCa && "is for a site with `web.certificates: own`; remove this",
+    ),
+  );
+}
+
+function apexFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
+  return Object.entries(releases)
+    .flatMap(([name, release]) => draftPages(name, release))
+    .flatMap(({ name, at }) =>
+      found(
+        [...at, "name"],
+        name === apex &&
+          web !== undefined &&
+          hasStartPage(web) &&
+          "the start page is at the domain itself; write `startPage: false` in `web`, or another name",
+      ),
+    );
+}
+
+function homeNetworkFindings({ inventory: { web } }: Draft): Finding[] {
+  return (web?.homeNetworks ?? []).flatMap((network, index) =>
+    found(
+      ["web", "homeNetworks", index],
+      network?.endsWith("/0") &&
+        "is the whole internet; remove this, and write `from: internet` in the public routes",
+    ),
+  );
+}
+
+function sectionFindings({ inventory, isRefused }: Draft): Finding[] {
+  if ("web" in inventory || isRefused(["web"])) return [];
+  const reason =
+    "there is no `web` section, which this needs; add one like `web: { domain: home.internal, certificates: own }`";
+  return Object.entries(inventory.releases ?? {})
+    .filter(([name, release]) => draftPages(name, release).length > 0)
+    .map(([name]) => ({ path: ["releases", name, "page"], reason }));
+}
+
+/** Two routes with the same name and path. */
+function duplicateFindings({ inventory, isRefused }: Draft): Finding[] {
+  const all = Object.entries(inventory.releases ?? {})
+    .flatMap(([name, release]) => draftPages(name, release))
+    .filter(({ name, at }) => name !== undefined && !isRefused([...at, "path"]))
+    .map((page) => ({ ...page, path: page.path ?? "/" }));
+  return all.flatMap((page): Finding[] => {
+    const { name, path, at, release } = page;
+    const first = all.find((other) => other.name === name && other.path === path)!;
+    if (first === page) return [];
+    const user = pathText(first.release === release ? first.at : ["releases", first.release]);
+    const [field, reason] =
+      path === "/"
+        ? [
+            "name",
+            `${name} is already used by ${user}; write another, or add a line like \`path: /${release}\``,
+          ]
+        : ["path", `${path} of ${name} is already used by ${user}; write another, like ${path}/v2`];
+    return [{ path: [...at, field], reason }];
+  });
+}
+
+function webFindings(draft: Draft, { isTwin }: ValidationContext): Finding[] {
+  const { inventory } = draft;
+  // If there are releases, their validation reports the same.
+  const isAlone = "web" in inventory && Object.keys(inventory.releases ?? {}).length === 0;
+  return [
+    ...(isAlone ? workerFindings(draft, "web", "the reverse proxy needs a cluster") : []),
+    ...certificateFindings(draft),
+    ...resolverFindings(draft),
+    ...issuerFindings(draft),
+    ...apexFindings(draft),
+    ...homeNetworkFindings(draft),
+    ...formerDomainFindings(draft),
+    ...tunnelFindings(draft),
+    ...outsideFindings(draft),
+    ...accessFindings(draft, isTwin),
+    ...sectionFindings(draft),
+    ...duplicateFindings(draft),
+  ];
+}
+
+export const webValidation: LayerValidation = { findings: webFindings, listeners: webListeners };
