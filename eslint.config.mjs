@@ -118,6 +118,7 @@ const layers = [
     "validate-secrets",
     "partial-runs",
     "effect-warnings",
+    "stages",
     "datacentre",
   ],
 ];

@@ -1,6 +1,6 @@
 import type { ArtifactSources } from "../artifacts/resolve";
 import { withBuiltTags } from "../components/addons/builds/tags";
-import type { SiteArtifacts } from "../components/datacentre";
+import type { SiteArtifacts } from "../components/stages";
 import { alteredChartFaults, readChartFiles } from "../components/releases/charts/files";
 import type { Site } from "../inventory/site";
 
