@@ -122,6 +122,15 @@ test.each([
   expect((await kind.read(host, inputs))?.warnings).toBeUndefined();
 });
 
+test("containers are reset on a host whose kubelet has no unit, as after a destroy", async () => {
+  const systemctl = `echo "$*" >>"$host/orders"
+case $* in "stop kubelet.service") exit 5 ;; *is-enabled*) exit 1 ;; esac`;
+  const stray = { [`cgroup/kubepods/burstable/pod1/${second}/cgroup.procs`]: `${nobody}\n` };
+  const host = new StandInHost({ ctr: "true", systemctl }, stray);
+  await kind.create(host, inputs);
+  expect(host.text("orders")).toMatch(/stop kubelet.service\n$/);
+});
+
 // Broken by: restarting hosts in parallel. Members of etcd are among the containers.
 test("only one host at a time restarts its containers", async () => {
   const events: string[] = [];

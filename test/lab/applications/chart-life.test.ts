@@ -162,7 +162,9 @@ test("an upgrade fails if a workload without `replicas` does not become ready", 
   declare({ timeout: "50s", values: { workerIsBroken: true } });
   const { code, output } = await site.tryUp();
   expect(code).not.toBe(0);
-  expect(output).toMatch(/the upgrade of ledger .*has failed/);
+  expect(output).toContain(
+    "ledger is not ready after 50 s: worker is running, but does not accept",
+  );
   useVersion("1.0.0");
   declare();
   await must("rollback", "ledger", "--yes");

@@ -54,7 +54,8 @@ reset_containerd() {
   come_back=$(condition_of etcd)
   # Checks "enabled" and not "active": without containerd, the kubelet may just have exited.
   if systemctl -q is-enabled kubelet.service 2>/dev/null; then kubelet=yes; fi
-  systemctl stop kubelet.service
+  # Exit code 5: it has no unit, as on a host whose cluster was destroyed.
+  systemctl stop kubelet.service || [ $? = 5 ]
   # Also the pods that have started next to the strays: kube-network-policies tries only once to open its queue.
   remove_pods
   if lost; then
