@@ -21,6 +21,8 @@ const SEVERITIES: Record<Severity, engineProto.LogSeverity> = {
 /** The engine's log. Without an address (a test drives the server itself) lines are dropped. */
 export class EngineLog {
   private client: engineGrpc.EngineClient | undefined;
+  /** By URN: settles when the engine has all lasting lines about that resource. */
+  private readonly deliveries = new Map<string, Promise<unknown>>();
 
   connect(address: string): void {
     this.client?.close();
@@ -34,7 +36,15 @@ export class EngineLog {
     request.setMessage(text);
     request.setUrn(urn);
     request.setEphemeral(ephemeral);
-    this.client?.log(request, () => undefined);
+    const { client } = this;
+    if (client === undefined) return;
+    const delivery = new Promise((resolve) => client.log(request, resolve));
+    if (!ephemeral) this.deliveries.set(urn, Promise.all([this.deliveries.get(urn), delivery]));
+  }
+
+  /** Lines travel on another connection than answers, which may overtake them. */
+  async delivered(urn: string): Promise<void> {
+    await this.deliveries.get(urn);
   }
 
   close(): void {

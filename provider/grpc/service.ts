@@ -101,7 +101,10 @@ export function providerService(
     }),
 
     diff: unary(async (request: proto.DiffRequest) => {
-      return diffResponse(await handlers.diff({ ...operation(request), ...diffCall(request) }));
+      const answer = await handlers.diff({ ...operation(request), ...diffCall(request) });
+      // The line of a step is made of the notes that have come before the step.
+      await engine.delivered(request.getUrn());
+      return diffResponse(answer);
     }),
 
     create: unary(async (request: proto.CreateRequest) => {
