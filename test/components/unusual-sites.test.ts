@@ -146,7 +146,7 @@ test("versions without artifacts are refused together, before the first resource
     [
       'croft:index:Datacentre "home" cannot be built:',
       "  kubernetes.version: is v1.36.99, but the artifacts are v1.36.2",
-      "  storage.version: is 99.1.0, but the artifacts are 20.2.4",
+      "  storage.version: is 99.1.0, but the artifacts are 20.2.6",
     ].join("\n"),
   );
 });

@@ -57,7 +57,7 @@ export function inventoryOf(
     }),
     ...(has("storage") && {
       storage: {
-        version: "20.2.4",
+        version: "20.2.6",
         replicas: Math.min(3, roles.filter((role) => role === "storage").length),
         filesystem: { mountPoint: "/srv/home" },
       },

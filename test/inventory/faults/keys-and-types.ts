@@ -204,7 +204,7 @@ export const cases = faultCases("keys and types", [
     title: "a number where quotes alone would not help",
     edits: [["version: 20.2.4", "version: 20.2"]],
     faults: [
-      "site.yaml:53:3 storage.version: must be a string; write a line like `version: 20.2.4`",
+      "site.yaml:53:3 storage.version: must be a string; write a line like `version: 20.2.6`",
     ],
   },
   {

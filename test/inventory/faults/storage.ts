@@ -116,7 +116,7 @@ export const cases = faultCases("storage", [
   {
     title: "storage without a version",
     edits: [["  version: 20.2.4\n", ""]],
-    faults: ["site.yaml:52:1 storage.version: is missing; write a line like `version: 20.2.4`"],
+    faults: ["site.yaml:52:1 storage.version: is missing; write a line like `version: 20.2.6`"],
   },
   {
     title: "a version with a letter",
@@ -132,7 +132,7 @@ export const cases = faultCases("storage", [
       ],
     ],
     faults: [
-      "site.yaml:30:3 hosts.attic.roles: attic has the role storage, but there is no `storage` section; add `storage: { version: 20.2.4, replicas: 3, filesystem: { mountPoint: /srv/home } }`",
+      "site.yaml:30:3 hosts.attic.roles: attic has the role storage, but there is no `storage` section; add `storage: { version: 20.2.6, replicas: 3, filesystem: { mountPoint: /srv/home } }`",
     ],
   },
   {
@@ -168,7 +168,7 @@ export const cases = faultCases("storage", [
     title: "a version with a leading zero",
     edits: [["version: 20.2.4", "version: 20.02.4"]],
     faults: [
-      "site.yaml:53:3 storage.version: 20.02.4 is invalid; write its numbers without leading zeros, as in 20.2.4",
+      "site.yaml:53:3 storage.version: 20.02.4 is invalid; write its numbers without leading zeros, as in 20.2.6",
     ],
   },
   {
