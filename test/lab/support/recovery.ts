@@ -1,7 +1,7 @@
 /** A new user's site, with spare machines, whose workstation and hosts a test can lose. */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, readFileSync } from "node:fs";
 import { expect } from "vitest";
 import { parseDocument } from "yaml";
 import { versions } from "#artifacts/versions";
@@ -207,7 +207,15 @@ export class RecoverySite {
     this.user.write(file, inventory.toString({ lineWidth: 0 }));
   }
 
+  /** The lab may have an earlier patch release of Ceph than `init` writes. */
+  private useLabCeph(): void {
+    const overlay = readFileSync(this.machines.environment["CROFT_OVERLAY"]!, "utf8");
+    const version = parseDocument(overlay).getIn(["storage", "version"]);
+    if (version !== undefined) this.edit({ "storage.version": version });
+  }
+
   async firstUp(): Promise<string> {
+    this.useLabCeph();
     const shown = await this.user.type(
       "npx croft up",
       ["New passphrase", passphrase],
