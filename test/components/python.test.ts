@@ -8,7 +8,7 @@ import { needs } from "../support/prerequisites";
 needs("python");
 
 describe.each([
-  ["lifecycle", "components/data/lifecycle"],
+  ["data/lifecycle", "components/data/lifecycle"],
   ["storage", "components/storage/fencing"],
 ])("%s", (layer, source) => {
   const cwd = resolve(__dirname, layer, "python");

@@ -51,7 +51,9 @@ test("what the package imports is installed with it", () => {
   const imported = paths
     .filter((path) => path.endsWith(".js"))
     .flatMap((path) => [
-      ...readFileSync(join(root, path), "utf8").matchAll(/\b(?:require|import)\("([^."][^"]*)"\)/g),
+      ...readFileSync(join(root, path), "utf8").matchAll(
+        /\b(?:require|import)\("([^.#"][^"]*)"\)/g,
+      ),
     ])
     .map(([, name = ""]) => /^(@[^/]+\/)?[^/]+/.exec(name.replace(/^node:/, ""))?.[0] ?? "");
   // A new site's own program, which `init` writes, imports the package itself.

@@ -12,7 +12,7 @@ const DAY = 86_400_000;
 const compiled = (path: string) => `require(${JSON.stringify(resolve("dist/components", path))})`;
 const program = `
   const { ClusterAuthorities } = ${compiled("kubernetes/cluster-authorities")};
-  const { PageAuthority } = ${compiled("web/certificate-authority")};
+  const { PageAuthority } = ${compiled("addons/web/certificate-authority")};
   const web = new PageAuthority("web", { site: "home", pages: [{ id: "wiki", host: "wiki.home.internal" }] });
   module.exports = { wiki: web.pages.wiki.certificate, client: new ClusterAuthorities("cluster").administrator.certificate };
 `;
