@@ -20,6 +20,8 @@ const program = `
   const { Releases } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/releases.js"))});
   const { readChartFiles } = require(${JSON.stringify(join(packageRoot(), "dist/components/releases/charts/files.js"))});
   const args = require("./args.json");
+  // The hosts do not exist, and one that cannot be asked would fail the run.
+  for (const host of args.site.hosts) host.state = "offline";
   require("fs").rmSync("outage", { force: true });
   const shorten = ({ type, props, opts }) => type.endsWith(":Release") ? { props: { ...props, timeout: 15 }, opts } : undefined;
   new Releases("releases", {
@@ -77,7 +79,7 @@ describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 30
   async function up(values: Readonly<Record<string, object>>): Promise<string> {
     const declared = Object.entries(values).map(([name, values]) => [
       name,
-      { chart: "own", values },
+      { chart: "own", namespace: "default", values },
     ]);
     const site = siteOf({ ...stackDocument("lab"), releases: Object.fromEntries(declared) });
     const published = { url: "https://charts.example.org/own", version: "1.0.0" };
@@ -103,7 +105,7 @@ describe.runIf(has("engine", "controlPlane"))("a published chart", { timeout: 30
   async function dropFromState(name: string): Promise<void> {
     const { stdout } = await project.run(["stack", "export"]);
     const [urn] = new RegExp(`urn:[^"]*:Release::releases-${name}(?=")`).exec(stdout)!;
-    await project.pulumi("state", "delete", "--yes", urn);
+    await project.pulumi("state", "delete", "--yes", "--target-dependents", urn);
   }
 
   // Broken by: not setting `resetValues`.
