@@ -2,7 +2,7 @@
 # OptiPlexes on a network of their own, installed by MaaS, which runs on a small Zotac. Only the Zotac is in both
 # networks, so the OptiPlexes are reached through it.
 #
-# Before the first preview: put your addresses here, and run `npx croft trust --stack maas` to add each machine's
+# Before the first preview: put your addresses and account here, and run `npx croft trust --stack maas` to add each machine's
 # public host key. A twin of this site needs neither: `npx croft lab --stack maas`.
 site: maas
 defaults: 2027
