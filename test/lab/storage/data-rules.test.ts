@@ -268,6 +268,12 @@ test("a path that several releases write is copied live, until it has a database
   await inPod("scanner", "echo damaged >/out/index/scans.sqlite");
   await must("restore", "--release", "papers", "/srv/papers", "--yes");
   await expectIndex();
+
+  const pauses = "journalctl -u croft-pause -o cat | grep -c ^Started";
+  const pausesBefore = Number(await site.on("one", pauses));
+  edit({ "releases.papers.image": applicationRecipes.mariadb.image });
+  await site.up();
+  expect(Number(await site.on("one", pauses))).toBe(pausesBefore + 1);
 });
 
 test("a line of `erase` that names a declared volume is a fault", async () => {

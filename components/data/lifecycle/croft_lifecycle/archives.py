@@ -72,7 +72,7 @@ class Archives:
         return any(int(size) < int(expected) for _, size, expected in map(str.split, self.noted_sizes().splitlines()))
 
     def mark(self, kind: str, time: str, comment: str) -> None:
-        """The main archive's comment is older than this, and slow to list. For components/backups/live/archive-comment.ts."""
+        """The main archive's comment is older than this, and slow to list. For components/data/backups/live/archive-comment.ts."""
         self.main.copier.create(
             self.part_name(f"_{kind}", time), "/", [], [], "", comment, is_quiesced=False, writable=[]
         )
@@ -103,7 +103,7 @@ class Archives:
         return quote(volume) if volume.startswith("/") else f"{self.settings.releases[self.release].namespace}/{volume}"
 
     def size_lines(self, sizes: Mapping[str, int]) -> str:
-        """In the format of components/backups/live/sizes.sh."""
+        """In the format of components/data/backups/live/sizes.sh."""
         return "\n".join(f"{self.size_key(volume)} {size} {size}" for volume, size in sorted(sizes.items()))
 
     def note_sizes(self, sizes: Mapping[str, int]) -> None:

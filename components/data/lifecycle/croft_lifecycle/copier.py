@@ -14,10 +14,10 @@ from .confine import command_prefix
 from .errors import Failure
 from .process import Runner
 
-# What a restore keeps inside a volume that it cannot exchange as a whole. See components/lifecycle/data/restore.ts.
+# What a restore keeps inside a volume that it cannot exchange as a whole. See components/data/recovery/restore.ts.
 RESTORE_FOLDER = ".croft-restore"
 
-# See components/backups/live/places.ts.
+# See components/data/backups/live/places.ts.
 HEAL_SCRIPT = "/usr/local/lib/croft/backup-heal.sh"
 CLOCK_SCRIPT = "/usr/local/lib/croft/backup-clock.sh"
 

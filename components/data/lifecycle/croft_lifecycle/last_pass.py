@@ -63,11 +63,9 @@ class LastPass:
         self.may_stop, self.problem = False, problem
 
     def run(self, sources: Sources, passes: Passes) -> None:
-        if self.upgrade:
-            return self.copy_when_unlocked(sources, passes, sources.exclusive("paused", "stopped", "live"), [])
-        volumes = sources.exclusive("paused", "stopped")
+        volumes = sources.exclusive("paused", "stopped", *(["live"] if self.upgrade else []))
         stopped = sources.exclusive("stopped") if self.may_stop else []
-        paused = [name for name in volumes if name not in stopped]
+        paused = [] if self.upgrade else [name for name in volumes if name not in stopped]
         for _ in range(PAUSE_ATTEMPTS if paused else 0):
             try:
                 return self.copy_when_unlocked(sources, passes, stopped, paused)
@@ -75,11 +73,23 @@ class LastPass:
                 self.report(f"The pause of {self.release.name} has failed: {failure}.")
                 self.await_next_attempt(sources)
         if self.may_stop:
-            return self.copy_when_unlocked(sources, passes, volumes, [])
-        assert self.problem
-        self.problem = self.problem._replace(text=f"it could not be paused; {self.problem.text}")
+            try:
+                return self.copy_when_unlocked(sources, passes, volumes, [])
+            except PauseFailed as failure:
+                self.problem = self.unpaused_writers(failure)
+            if self.upgrade:
+                raise Failure(f"{self.problem.text}. {self.problem.advice}")
+        else:
+            assert self.problem
+            self.problem = self.problem._replace(text=f"it could not be paused; {self.problem.text}")
         passes.begin_final(None)
         passes.final([part for part in passes.parts if part.needs_quiescing], self.comment(), is_quiesced=False)
+
+    def unpaused_writers(self, failure: PauseFailed) -> Problem:
+        return Problem(
+            f"the other writers of its `path` could not be paused: {failure}",
+            f"Stop them, or if the path has no database, make it `live` in backups.releases.{self.release.name}.volumes.",
+        )
 
     def copy_when_unlocked(self, sources: Sources, passes: Passes, stopped: list[str], paused: list[str]) -> None:
         """A release that is down does not wait for Borg's lock. It runs again, and the next attempt waits meanwhile."""
@@ -103,11 +113,16 @@ class LastPass:
 
     def copy(self, sources: Sources, passes: Passes, stopped: list[str], paused: list[str]) -> None:
         upgrade = self.upgrade
-        with self.stopping(stopped), self.pausing(sources, paused, passes.expected_seconds()):
+        # A stop ends only this release's pods, and other releases may write to a `path` too.
+        paths = [name for name in stopped if name in sources.declared.paths and sources.modes[name] != "live"]
+        with self.stopping(stopped):
             # The backup of an upgrade must exist when Helm begins, and a rename would prolong the stop.
             passes.begin_final(None if not upgrade else "" if upgrade.is_retry or self.problem else UPGRADE_SUFFIX)
-            parts = [part for part in passes.parts if upgrade or part.needs_quiescing]
-            passes.final(parts, self.comment(), is_quiesced=True)
+            parts, comment = [part for part in passes.parts if upgrade or part.needs_quiescing], self.comment()
+            libraries = [part for part in parts if part.key and not part.needs_quiescing]
+            passes.final(libraries, comment, is_quiesced=True)
+            with self.pausing(sources, [*paused, *paths], passes.expected_seconds()):
+                passes.final([part for part in parts if part not in libraries], comment, is_quiesced=True)
 
     @contextmanager
     def stopping(self, volumes: list[str]) -> Iterator[None]:
@@ -188,7 +203,7 @@ class LastPass:
         self.note.remove()
 
     def comment(self) -> list[str]:
-        """For components/backups/live/archive-comment.ts."""
+        """For components/data/backups/live/archive-comment.ts."""
         return [
             self.problem.text if self.problem else "",
             *[f"version {container} {image}" for container, image in (self.images or self.release.images()).items()],

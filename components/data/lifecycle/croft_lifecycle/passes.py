@@ -65,7 +65,7 @@ class Passes:
         return self.archives.part_name(part.key, self.time) if part.key else self.main_name
 
     def describe(self, part: Part) -> str:
-        """For components/backups/live/archive-comment.ts. To a restore, `paused` is the same as `stopped`.
+        """For components/data/backups/live/archive-comment.ts. To a restore, `paused` is the same as `stopped`.
 
         It replaces such a volume whole, which must not happen to one with folders that the backup has left out.
         """

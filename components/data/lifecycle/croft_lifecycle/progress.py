@@ -16,7 +16,7 @@ def report(text: str) -> None:
 
 
 def size(count: float) -> str:
-    """Like `size` in components/units.ts."""
+    """Like `size` in components/common/units.ts."""
     units = {"TiB": 2**40, "GiB": 2**30, "MiB": 2**20}
     unit, length = next((one for one in units.items() if count >= one[1]), ("KiB", 2**10))
     return f"{count / length:.{1 if count < 10 * length else 0}f} {unit}"

@@ -1,4 +1,4 @@
-"""python3 -m croft_lifecycle.restore STEP NOTES REQUEST: the steps of components/lifecycle/data/restore-steps.ts, which has their watchdog."""
+"""python3 -m croft_lifecycle.restore STEP NOTES REQUEST: the steps of components/data/recovery/restore-steps.ts, which has their watchdog."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The settings of the backups of releases, which `pulumi up` stores as JSON. components/backups/render-releases.ts describes them."""
+"""The settings of the backups of releases, which `pulumi up` stores as JSON. components/data/backups/render-releases.ts describes them."""
 
 from __future__ import annotations
 

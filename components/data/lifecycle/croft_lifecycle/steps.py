@@ -1,4 +1,4 @@
-"""The steps of an operation that the workstation leads. components/lifecycle/steps.ts has the other end."""
+"""The steps of an operation that the workstation leads. components/data/lifecycle/steps.ts has the other end."""
 
 from __future__ import annotations
 

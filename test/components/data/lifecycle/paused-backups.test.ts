@@ -3,6 +3,7 @@
  * test/lab/backups/paused-backups.test.ts has real databases.
  */
 import { describe, expect, test } from "vitest";
+import type { BackupMode } from "#components/data/backups/schema";
 import { has } from "#test/support/prerequisites";
 import { borgSite, lastCopy } from "./support/borg-site";
 import { failing } from "./support/simulated-cluster";
@@ -71,6 +72,42 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     on(lastCopy, () => failing("Connection closed by remote host. Is borg working?", 2));
     await expect(backUp()).rejects.toThrow("the connection to the backup server node1 has failed");
     expect([task(), stops.count]).toEqual(["RUNNING\n", 0]);
+  });
+
+  async function sharedSite(mode: BackupMode) {
+    const all = await borgSite({}, (root) => ({ [`${root}/films`]: mode }));
+    await all.sh("mkdir films; echo row >films/index.db");
+    all.cluster.sharedPath = `${all.site.root}/films`;
+    const states: unknown[] = [];
+    all.on(/^borg create.*::release@page_path/s, () => {
+      states.push([all.cluster.replicas, all.host.text("task")]);
+    });
+    return { ...all, states };
+  }
+
+  // Broken by: stopping the release alone.
+  test("a stop pauses the other writers of a path, at night and before an upgrade", async () => {
+    const night = await sharedSite("stopped");
+    await night.backUp();
+    const upgrade = await sharedSite("paused");
+    await upgrade.site.upgrade({ db: "x.invalid/db:2" });
+    for (const { states, host } of [night, upgrade])
+      expect([states, host.text("task")]).toEqual([[[0, "PAUSED\n"]], "RUNNING\n"]);
+  });
+
+  test("another writer that cannot be paused makes a backup unclean and stops an upgrade, unless the path is `live`", async () => {
+    const livenessProbe = { exec: {}, failureThreshold: 1 };
+    const reason = /other writers of its `path` could not be paused: .* make it `live` in backups/;
+    const { site, cluster, backUp } = await sharedSite("paused");
+    cluster.livenessProbe = livenessProbe;
+    await expect(backUp()).rejects.toThrow(reason);
+    await expect(site.upgrade({ db: "x.invalid/db:2" })).rejects.toThrow(reason);
+    expect([cluster.images.db, cluster.state]).toEqual(["x.invalid/db:1", "2"]);
+
+    const live = await sharedSite("live");
+    live.cluster.livenessProbe = livenessProbe;
+    await live.site.upgrade({ db: "x.invalid/db:2" });
+    expect(live.cluster.images.db).toBe("x.invalid/db:2");
   });
 
   test("a path that is a single file is backed up, and restored when it is named", async () => {

@@ -34,6 +34,8 @@ export class SimulatedCluster {
   secrets: object[] = [];
   exitCode = 0;
   livenessProbe: object | undefined;
+  /** The `path` that a pod of another release writes to. That pod takes the place of this release's in containerd. */
+  sharedPath: string | undefined;
   lease: StoredLease | undefined;
   record: object | undefined;
   readonly revisions: SimulatedRevision[] = [];
@@ -71,6 +73,8 @@ export class SimulatedCluster {
       writeFileSync(`${this.root}/watch`, this.replicas ? this.event({ running: {} }) : "");
       return `exec tail -n +1 -f ${this.root}/watch`;
     }
+    if (this.sharedPath && line.includes("--all-namespaces"))
+      return printing({ items: [this.otherWriter(this.sharedPath)] });
     if (verb === "get") return printing(this.get(what));
     if (verb === "exec") return this.exec(line);
     if (verb === "create" || verb === "replace") return this.write(verb, stdin);
@@ -223,6 +227,19 @@ export class SimulatedCluster {
       metadata: { name: "db-1", namespace: "web", uid: "uid-1", labels: { app: "db" } },
       spec: this.podSpec(),
       status: { phase: "Running", containerStatuses: [{ name: "db", ready: true, state }] },
+    };
+  }
+
+  private otherWriter(path: string) {
+    const { livenessProbe } = this;
+    return {
+      metadata: { name: "scanner-1", namespace: "scanner", uid: "uid-1" },
+      spec: {
+        nodeName: "node1",
+        containers: [{ name: "scanner", livenessProbe, volumeMounts: [{ name: "shared" }] }],
+        volumes: [{ name: "shared", hostPath: { path } }],
+      },
+      status: { phase: "Running" },
     };
   }
 
