@@ -1,12 +1,12 @@
 import { dirname, relative, resolve } from "node:path";
 import tseslint from "typescript-eslint";
 
-const schemas = ["components/schema", "components/*/schema", "components/(data|addons)/*/schema"];
+const schemas = ["components/*/schema", "components/(data|addons)/*/schema"];
 const site = ["inventory", "artifacts", "devices", "provider", "components"];
 
 /** What each folder may import besides itself. For a file, the first entry that contains it counts; without one, nothing is allowed. */
 const allowed = {
-  inventory: [...schemas, "types"],
+  inventory: ["types"],
   artifacts: ["inventory", ...schemas],
   devices: ["inventory"],
   // It reads the inventory as strictly as the program does, and the key of MaaS as commands do.
@@ -22,7 +22,7 @@ const allowed = {
   provider: ["inventory", "devices"],
   components: site,
   "commands/subcommands": ["commands", "lab/main"],
-  "commands/cli-reference": ["commands/subcommands", "commands/secret/names"],
+  "commands/cli-reference": ["commands/subcommands", "components/site/prerequisites"],
   // It has host keys confirmed, and creates the stack of an inventory that exists.
   "commands/init": [...site, "commands/*$", "commands/(trust|up)"],
   // It restores a release's volumes, and writes its versions.
@@ -66,62 +66,21 @@ const groups = "(common|data|addons|site)";
 
 /** The order inside components/, whatever their groups are. A folder or module may import only those before it. */
 const layers = [
-  ...[
-    "layer",
-    "refuse",
-    "artifact-faults",
-    "api-endpoint",
-    "metrics-ports",
-    "units",
-    "outputs",
-    "secrets",
-    "plugin-descriptions",
-    "plugin-versions",
-  ],
-  ...[
-    "maas",
-    "host",
-    "mesh",
-    "loadbalancer",
-    "dns",
-    "kubernetes",
-    "metrics-server",
-    "storage",
-    "nfs",
-  ],
-  ...[
-    "shared-files",
-    "volumes",
-    "service-addresses",
-    "registries",
-    "lifecycle",
-    "releases",
-    "builds",
-    "ports",
-    "web",
-    "network-policies",
-    "monitoring",
-    "logs",
-    "backups",
-    "recovery",
-    "scripts",
-  ],
-  ...[
-    "health",
-    "power",
-    "ups",
-    "schema",
-    "layers",
-    "exposure",
-    "describers",
-    "validate-lock",
-    "validate-secrets",
-    "partial-runs",
-    "effect-warnings",
-    "stages",
-    "datacentre",
-  ],
+  ...["maas", "host", "mesh", "loadbalancer", "dns", "kubernetes", "metrics-server", "storage"],
+  ...["nfs", "shared-files", "volumes", "service-addresses", "registries", "lifecycle", "releases"],
+  ...["builds", "ports", "web", "network-policies", "monitoring", "logs", "backups", "recovery"],
+  ...["scripts", "health", "power", "ups", "*", "layers", "exposure", "describers"],
+  ...["prerequisites", "partial-runs", "effect-warnings", "stages", "datacentre"],
 ];
+
+/** A layer that is not named there comes after the others. */
+const rankOf = (name) => layers.indexOf(layers.includes(name) ? name : "*");
+
+/** These come before all layers. */
+const basics = "components/(common|layer|outputs)";
+
+/** A layer's entry, and its health checks, which explain what they find with the whole site. */
+const overviews = /^[^/]+\/(layer$|health(\/|$))/;
 
 /** Imports against that order that are intended, as paths below components/ and its groups. */
 const laterLayers = {
@@ -129,6 +88,9 @@ const laterLayers = {
   // input of its Machine, which asks the layers above whether they can spare the host.
   "host/managed-host": ["layers", "power/switching"],
   "host/kinds/machine/kind": ["power/stopped-host"],
+  // The check is made of the topics of all layers, and some of them show a release's diagnosis.
+  "health/check": ["layers"],
+  "health-topic": ["releases/diagnosis/diagnose"],
   // Load balancers and DNS servers come before the cluster, but their configuration lists what runs on it.
   "loadbalancer/plan": ["ports/exposed-ports", "storage/objects", "web/access"],
   "dns/plan": ["web/plan"],
@@ -184,17 +146,15 @@ const folders = importRule((from, to) => {
 const layerOrder = importRule((importer, imported) => {
   const modules = [importer, imported];
   if (!modules.every((path) => within(path, "components"))) return undefined;
+  if (within(imported, basics)) return undefined;
   const [from, to] = modules.map((path) =>
     path.replace(new RegExp(`^components/(${groups}/)?`), ""),
   );
   const [own, other] = [from, to].map((path) => path.split("/")[0]);
   // Each module there belongs to the layer whose stored data it reads.
-  if ([own, other].includes("migrations")) return undefined;
-  const unknown = [own, other].find((name) => !layers.includes(name));
-  if (unknown !== undefined)
-    return `components/${unknown} has no place in the order of layers; add it to eslint.config.mjs`;
-  if (layers.indexOf(other) <= layers.indexOf(own) || laterLayers[from]?.includes(to))
-    return undefined;
+  if ([own, other].includes("migrations") || overviews.test(from)) return undefined;
+  const isEarlier = !within(importer, basics) && rankOf(other) <= rankOf(own);
+  if (isEarlier || laterLayers[from]?.includes(to)) return undefined;
   return `${from} may not import ${to}, because ${other} comes after ${own}; move what both need into ${own} or below`;
 });
 

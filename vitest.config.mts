@@ -15,7 +15,7 @@ const containing = (pattern: RegExp) =>
 const integration = containing(/support\/prerequisites"/);
 const slow = Object.keys(slowIntegrationTests).map((name) => `test/${name}.test.ts`);
 /** These try every case of a kind, and need nothing but time. They run with the integration tests. */
-const sweeps = ["inventory/advice", "inventory/mutations"].map((name) => `test/${name}.test.ts`);
+const sweeps = ["test/inventory/mutations.test.ts"];
 const units = files.filter((file) => !integration.includes(file) && !sweeps.includes(file));
 const withoutLinux = process.platform === "linux" ? [] : units.filter(needsLinux);
 const runnable = units.filter((file) => !withoutLinux.includes(file));

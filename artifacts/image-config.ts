@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { probeCommandOf } from "../inventory/foreign-fields";
+import { probeCommandOf } from "../inventory/compose-names";
 import { architectures } from "../inventory/schema/host";
 import type { Architecture } from "../inventory/site";
 import type { LockRow } from "./lock";

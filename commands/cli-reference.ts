@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { stackSecrets } from "./secret/names";
+import { stackSecrets } from "../components/site/prerequisites";
 import { SUBCOMMANDS } from "./subcommands";
 
 /** What users can set in the environment of `pulumi` and `npx croft`. A test compares the names with the source. */

@@ -1,6 +1,6 @@
 /** For `status` and `ps`: why releases do not work, as a run would say it. */
 import { setTimeout as pause } from "node:timers/promises";
-import { type Examination, TIMEOUT_SECONDS } from "../components/site/health";
+import { type Examination, TIMEOUT_SECONDS } from "../components/common/health-topic";
 import {
   Cluster,
   diagnosePods,

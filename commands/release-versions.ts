@@ -7,10 +7,9 @@ import { layers } from "../components/layers";
 import type { Release } from "../components/releases";
 import type { ImageReference } from "../inventory/image-reference";
 import { type SiteFiles, textsOf } from "../inventory/load";
-import { examine } from "../inventory/read";
+import { examine, siteWithoutHostKeys } from "../inventory/read";
 import type { Site } from "../inventory/site";
 import { didYouMean } from "../inventory/suggest";
-import { siteWithoutHostKeys } from "../inventory/without-host-keys";
 import { UsageError } from "./command-line";
 
 /** The image of a container, or the published chart of a release. */

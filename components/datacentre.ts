@@ -15,8 +15,7 @@ import type { DatacentreOutputs } from "./outputs";
 import { renderingFaults } from "./releases/charts/validate";
 import { EffectWarnings } from "./site/effect-warnings";
 import { AppliedRecord } from "./site/partial-runs/applied-record";
-import { lockFaults } from "./site/validate-lock";
-import { secretFaults } from "./site/validate-secrets";
+import { lockFaults, secretFaults } from "./site/prerequisites";
 import {
   createApplications,
   createCluster,

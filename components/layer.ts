@@ -1,9 +1,26 @@
-import type { LayerValidation } from "../inventory/validate/contract";
+import type { ArtifactSources } from "../artifacts/resolve";
+import type { InventoryLayer } from "../inventory/validate/contract";
 import type { Host, Site } from "../inventory/site";
+import type { Topics } from "./common/health-topic";
+import type { LayerDescribers } from "./common/plugin-descriptions";
+import type { ComponentFault } from "./common/refuse";
+import type { Secrets } from "./common/secrets";
 
-/** A layer's part in validating the inventory and preparing hosts. All of it is pure. */
-export interface Layer extends LayerValidation {
+/** All that the rest of Croft asks of a layer, besides its component. All of it is pure. */
+export interface Layer extends InventoryLayer {
   readonly preparation?: PreparationOf;
+  /** Its secrets in the stack, for the reference. A name that ends in capitals stands for many. */
+  readonly secrets?: Readonly<Record<string, string>>;
+  /** Those that the site needs and the stack lacks, each with the command that sets it. */
+  readonly secretFaults?: (site: Site, secrets: Secrets) => ComponentFault[];
+  /** What it would download from the catalogue, but the lock file has no matching hash for. */
+  readonly downloadFaults?: (site: Site, sources: ArtifactSources) => ComponentFault[];
+  /** For the resources that it takes from other plugins, by the type of their component. */
+  readonly describers?: Readonly<Record<string, LayerDescribers>>;
+  /** The checks that decide whether the site works, by their names in `status --json`. */
+  readonly health?: Topics;
+  /** Checks that only `status` makes. One with the name of an earlier one adds to its line. */
+  readonly status?: Topics;
 }
 
 /** A layer's share in the resources that a host has once for all layers. It is in place before any layer's own resources. */

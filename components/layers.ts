@@ -1,64 +1,53 @@
-import { prepareBackups } from "./data/backups/prepare";
-import { backupsValidation } from "./data/backups/validate";
-import { prepareBuilds } from "./addons/builds/prepare";
-import { buildsValidation } from "./addons/builds/validate";
-import { prepareDns } from "./addons/dns/prepare";
-import { dnsValidation } from "./addons/dns/validate";
-import { prepareHost } from "./host/prepare";
-import { prepareKubernetes } from "./kubernetes/prepare";
-import { kubernetesValidation } from "./kubernetes/validate";
+import { buildsLayer } from "./addons/builds/layer";
+import { dnsLayer } from "./addons/dns/layer";
+import { logsLayer } from "./addons/logs/layer";
+import { maasLayer } from "./addons/maas/layer";
+import { metricsServerLayer } from "./addons/metrics-server/layer";
+import { monitoringLayer } from "./addons/monitoring/layer";
+import { networkPoliciesLayer } from "./addons/network-policies/layer";
+import { portsLayer } from "./addons/ports/layer";
+import { powerLayer } from "./addons/power/layer";
+import { registriesLayer } from "./addons/registries/layer";
+import { serviceAddressesLayer } from "./addons/service-addresses/layer";
+import { upsLayer } from "./addons/ups/layer";
+import { webLayer } from "./addons/web/layer";
+import { backupsLayer } from "./data/backups/layer";
+import { lifecycleLayer } from "./data/lifecycle/layer";
+import { nfsLayer } from "./data/nfs/layer";
+import { volumesLayer } from "./data/volumes/layer";
+import { hostLayer } from "./host/layer";
+import { kubernetesLayer } from "./kubernetes/layer";
+import { loadBalancerLayer } from "./loadbalancer/layer";
+import { meshLayer } from "./mesh/layer";
+import { releasesLayer } from "./releases/layer";
+import { scriptsLayer } from "./scripts/layer";
+import { storageLayer } from "./storage/layer";
 import type { Layer } from "./layer";
-import { prepareLoadBalancer } from "./loadbalancer/prepare";
-import { loadBalancerValidation } from "./loadbalancer/validate";
-import { prepareLogs } from "./addons/logs/prepare";
-import { maasValidation } from "./addons/maas/validate";
-import { prepareMesh } from "./mesh/prepare";
-import { meshValidation } from "./mesh/validate";
-import { prepareMonitoring } from "./addons/monitoring/prepare";
-import { monitoringValidation } from "./addons/monitoring/validate";
-import { prepareNetworkPolicies } from "./addons/network-policies/prepare";
-import { networkPoliciesValidation } from "./addons/network-policies/validate";
-import { prepareNfs } from "./data/nfs/prepare";
-import { nfsValidation } from "./data/nfs/validate";
-import { prepareLogins } from "./addons/ports/logins";
-import { portsValidation } from "./addons/ports/validate";
-import { registriesValidation } from "./addons/registries/validate";
-import { releasesValidation } from "./releases/validate";
-import { prepareScripts } from "./scripts/prepare";
-import { scriptsValidation } from "./scripts/validate";
-import { prepareServiceAddresses } from "./addons/service-addresses/prepare";
-import { serviceAddressesValidation } from "./addons/service-addresses/validate";
-import { prepareStorage } from "./storage/prepare";
-import { storageValidation } from "./storage/validate";
-import { prepareUps } from "./addons/ups/prepare";
-import { upsValidation } from "./addons/ups/validate";
-import { prepareVolumes } from "./data/volumes/prepare";
-import { volumesValidation } from "./data/volumes/validate";
-import { prepareWeb } from "./addons/web/prepare";
-import { webValidation } from "./addons/web/validate";
 
-/** How each layer validates the inventory and prepares hosts, lowest layer first. `readSite` and `planHost` take this list. */
+/** Lowest layer first. That is also the order of the inventory's reference, and of `status`. */
 export const layers: readonly Layer[] = [
-  maasValidation,
-  { preparation: prepareHost },
-  { ...meshValidation, preparation: prepareMesh },
-  { ...loadBalancerValidation, preparation: prepareLoadBalancer },
-  { ...dnsValidation, preparation: prepareDns },
-  { ...kubernetesValidation, preparation: prepareKubernetes },
-  { ...storageValidation, preparation: prepareStorage },
-  { ...nfsValidation, preparation: prepareNfs },
-  { ...volumesValidation, preparation: prepareVolumes },
-  { ...serviceAddressesValidation, preparation: prepareServiceAddresses },
-  registriesValidation,
-  releasesValidation,
-  { ...buildsValidation, preparation: prepareBuilds },
-  portsValidation,
-  { preparation: prepareLogins },
-  { ...webValidation, preparation: prepareWeb },
-  { ...networkPoliciesValidation, preparation: prepareNetworkPolicies },
-  { ...monitoringValidation, preparation: prepareMonitoring },
-  { preparation: prepareLogs },
-  { ...backupsValidation, preparation: prepareBackups },
-  { ...scriptsValidation, preparation: prepareScripts },
-  { ...upsValidation, preparation: prepareUps },
+  maasLayer,
+  hostLayer,
+  meshLayer,
+  loadBalancerLayer,
+  dnsLayer,
+  kubernetesLayer,
+  metricsServerLayer,
+  storageLayer,
+  nfsLayer,
+  volumesLayer,
+  serviceAddressesLayer,
+  registriesLayer,
+  lifecycleLayer,
+  releasesLayer,
+  buildsLayer,
+  portsLayer,
+  webLayer,
+  networkPoliciesLayer,
+  monitoringLayer,
+  logsLayer,
+  backupsLayer,
+  scriptsLayer,
+  powerLayer,
+  upsLayer,
 ];

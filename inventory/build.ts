@@ -1,17 +1,22 @@
-import { withAllReleases } from "../components/data/backups/schema/all-releases";
-import { sections } from "../components/schema";
 import { defaults } from "./defaults";
 import type { Draft, DraftHost } from "./draft";
 import { canonical } from "./network";
-import type { Inventory } from "./schema/inventory";
+import { inventorySchema } from "./schema/inventory";
 import { withoutComment } from "./schema/ssh-key";
-import { sectionFacts } from "./sections";
+import type { SectionFacts } from "./sections";
 import type { Host, Power, Site } from "./site";
 import { sortedEntries } from "./sorted-entries";
+import { valueAt } from "./source";
+import type { InventoryLayer } from "./validate/contract";
 
 /** The site that an inventory without faults describes, with all defaults filled in. */
-export function siteOf(inventory: Inventory, draft: Draft): Site {
-  return withAllReleases({
+export function siteOf(layers: readonly InventoryLayer[], written: unknown, draft: Draft): Site {
+  const inventory = inventorySchema(layers).parse(written);
+  const sections = layers
+    .flatMap(({ section }) => section ?? [])
+    .map(({ name, facts }) => [name, facts(valueAt(inventory, [name]))])
+    .filter(([, facts]) => facts !== undefined);
+  const site: Site = {
     name: inventory.site,
     hosts: hostsOf(draft),
     peers: sortedEntries(inventory.peers).map(([name, peer]) => ({
@@ -28,13 +33,14 @@ export function siteOf(inventory: Inventory, draft: Draft): Site {
       })),
     }),
     ...(inventory.firewall !== false && { firewall: true }),
-    ...sectionFacts(sections, inventory),
+    ...(Object.fromEntries(sections) as SectionFacts),
     artifacts: {
       lock: inventory.artifacts?.lock ?? defaults.lock,
       ...(inventory.artifacts?.mirror && { mirror: inventory.artifacts.mirror }),
     },
     timeServers: inventory.timeServers ?? [...defaults.timeServers],
-  });
+  };
+  return layers.reduce((partial, { complete }) => complete?.(partial) ?? partial, site);
 }
 
 export const hostsOf = ({ hosts }: Draft): Host[] => hosts.map((host) => hostOf(host, hosts));

@@ -1,7 +1,8 @@
 /** The module `croft/inventory`, which has only types. */
 import { compile, type JSONSchema } from "json-schema-to-typescript";
 import { z } from "zod";
-import { inventory } from "./schema/inventory";
+import { inventorySchema } from "./schema/inventory";
+import type { InventoryLayer } from "./validate/contract";
 
 const bannerComment = `// \`npm run docs\` writes this file from the schema.
 
@@ -23,8 +24,8 @@ function partial(schema: unknown): unknown {
   );
 }
 
-export function renderDeclarations(): Promise<string> {
-  const { properties } = z.toJSONSchema(inventory.omit({ include: true }), {
+export function renderDeclarations(layers: readonly InventoryLayer[]): Promise<string> {
+  const { properties } = z.toJSONSchema(inventorySchema(layers).omit({ include: true }), {
     target: "draft-7",
     io: "input",
   }) as JSONSchema;

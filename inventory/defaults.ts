@@ -1,6 +1,9 @@
 /** Defaults of an inventory. The schema, and so the documentation, take them from here. */
 export const defaults = {
   sshPort: 22,
+  meshPort: 51820,
+  /** Assigned to tinc by IANA. */
+  tincPort: 655,
   user: "root",
   state: "present",
   facing: "home",

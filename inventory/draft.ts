@@ -3,7 +3,7 @@ import type { Finding, Path } from "./fault";
 import { isMapping } from "./is-mapping";
 import { roles } from "./schema/host";
 import type { PowerConfig } from "./schema/power";
-import { inventory as schema, type Inventory } from "./schema/inventory";
+import type { Inventory, InventorySchema } from "./schema/inventory";
 import type { Architecture, Host, Role } from "./site";
 import { ownValue, positionKey } from "./source";
 import { suggest } from "./suggest";
@@ -60,7 +60,11 @@ export interface DraftHost {
 }
 
 /** @param value plain data; @param refused what the schema found */
-export function draftOf(value: unknown, refused: readonly Finding[]): Draft {
+export function draftOf(
+  schema: InventorySchema,
+  value: unknown,
+  refused: readonly Finding[],
+): Draft {
   const inventory = without(value, refused) as Loose<Inventory>;
   const classes = inventory.classes ?? {};
   const hosts = Object.entries(inventory.hosts ?? {})
@@ -73,8 +77,8 @@ export function draftOf(value: unknown, refused: readonly Finding[]): Draft {
   const refusedPaths = refused.flatMap(({ path, meant }) => [path, ...(meant ? [meant] : [])]);
   const refusedKeys = new Set(refusedPaths.map(positionKey));
   // An unknown section may be a misspelling of any section that is missing.
-  const unknownSection = refused.some(({ path: [name, ...below] }) =>
-    isUnknownSection(name, below),
+  const unknownSection = refused.some(
+    ({ path }) => path.length === 1 && !Object.hasOwn(schema.shape, path[0]!),
   );
   const isRefused = (path: Path) =>
     refusedKeys.has(positionKey(path)) ||
@@ -119,10 +123,6 @@ function strings(record: Readonly<Record<string, string | undefined>>): Record<s
   return Object.fromEntries(
     Object.entries(record).filter((entry): entry is [string, string] => entry[1] !== undefined),
   );
-}
-
-function isUnknownSection(name: string | number | undefined, below: Path): boolean {
-  return name !== undefined && below.length === 0 && !Object.hasOwn(schema.shape, name);
 }
 
 /** Whether a path is a whole host or class, its roles or class, or a misspelling of those. */

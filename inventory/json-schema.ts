@@ -1,6 +1,7 @@
 import { z } from "zod";
-import { inventory } from "./schema/inventory";
+import { inventorySchema } from "./schema/inventory";
 import { entryOfOneOrList } from "./schema/one-or-list";
+import type { InventoryLayer } from "./validate/contract";
 
 /** The part of JSON Schema that is used (draft 7, which editors' YAML servers support best). */
 export interface JsonSchema {
@@ -21,8 +22,8 @@ export interface JsonSchema {
 }
 
 /** The schema of an inventory for editors: completion, descriptions, and basic validation while typing. */
-export function inventoryJsonSchema(): JsonSchema {
-  const { $schema, ...rest } = z.toJSONSchema(inventory, {
+export function inventoryJsonSchema(layers: readonly InventoryLayer[]): JsonSchema {
+  const { $schema, ...rest } = z.toJSONSchema(inventorySchema(layers), {
     target: "draft-7",
     io: "input",
     // One node for both forms: `properties` counts only for a mapping, and `items` only for a list.

@@ -8,7 +8,7 @@ import { readSite, type Texts } from "./read";
 import type { Site } from "./site";
 import type { SourceText } from "./source";
 import { readText, TextFileError } from "./text-file";
-import type { ChartPlace, LayerValidation } from "./validate/contract";
+import type { ChartPlace, InventoryLayer } from "./validate/contract";
 
 export interface SiteFiles {
   /** Path of the inventory, relative to the project. */
@@ -28,7 +28,7 @@ export interface SiteFiles {
  * @throws InventoryError with all faults at once
  */
 export function loadSite(
-  layers: readonly LayerValidation[],
+  layers: readonly InventoryLayer[],
   files: SiteFiles,
   warn?: (line: string) => void,
 ): Site {

@@ -2,8 +2,7 @@ import { isScalar, LineCounter, type Node, parseDocument } from "yaml";
 import type { Fault } from "./fault";
 import { InventoryError } from "./inventory-error";
 import { type Position, positionKey, type Source, type SourceText } from "./source";
-import { syntaxFaults } from "./syntax-faults";
-import { noDirectives } from "./syntax-messages";
+import { noDirectives, syntaxFaults } from "./syntax-faults";
 import { Walk } from "./walk";
 import { characterFault, expansionFault } from "./yaml-limits";
 

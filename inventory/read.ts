@@ -1,22 +1,18 @@
-import { withDefaultHost } from "../components/releases/schema/default-host";
-import { withReleaseValues } from "../components/releases/schema/values-files";
 import { hostsOf, siteOf } from "./build";
 import { type Draft, draftOf } from "./draft";
-import { withFittingExamples } from "./examples";
 import { type Fault, type Finding, inReadingOrder, type Path, renderFault } from "./fault";
 import { type ReadIncluded, withIncludes } from "./include/resolve";
 import { InventoryError } from "./inventory-error";
 import { isMapping } from "./is-mapping";
-import { withListsCorrected } from "./lists";
 import { overlaid } from "./overlay";
-import { parseYaml } from "./parse";
+import { type Parsed, parseYaml } from "./parse";
 import { schemaFindings } from "./schema-findings";
-import { inventory as schema } from "./schema/inventory";
+import { inventorySchema } from "./schema/inventory";
 import type { Host, Site } from "./site";
 import { locate, positionKey, type Source, type SourceText } from "./source";
 import { overlaidAsTwin } from "./twin/overlay";
 import { crossFindings } from "./validate/all";
-import type { ChartPlace, LayerValidation } from "./validate/contract";
+import type { ChartPlace, InventoryLayer } from "./validate/contract";
 
 /** The texts of an inventory, and a way to check the charts it names. */
 export interface Texts {
@@ -38,18 +34,32 @@ export interface Texts {
  * @throws InventoryError with all faults at once, in reading order
  */
 export function readSite(
-  layers: readonly LayerValidation[],
+  layers: readonly InventoryLayer[],
   texts: Texts,
   warn?: (line: string) => void,
 ): Site {
   const { source, draft, faults, warnings } = examine(layers, texts);
   for (const warning of warnings) warn?.(renderFault(warning));
   if (faults.length > 0) throw new InventoryError(faults);
-  return siteOf(schema.parse(source.value), draft);
+  return siteOf(layers, source.value, draft);
+}
+
+export const isMissingHostKey = ({ path, reason }: Fault): boolean =>
+  /^hosts\..*\.hostKey$/.test(path) && reason.startsWith("is missing");
+
+/**
+ * The site of an inventory that may lack host keys, for commands that contact no host.
+ * @throws InventoryError with all other faults
+ */
+export function siteWithoutHostKeys({ layers, source, draft, faults }: Examination): Site {
+  const others = faults.filter((fault) => !isMissingHostKey(fault));
+  if (others.length > 0) throw new InventoryError(others);
+  const hosts = draft.hosts.map((host) => ({ hostKey: "", ...host }));
+  return siteOf(layers, source.value, { ...draft, hosts });
 }
 
 /** The hosts of an inventory whose other sections may be in another format. @throws InventoryError with the faults of the hosts */
-export function readHosts(layers: readonly LayerValidation[], texts: Texts): Host[] {
+export function readHosts(layers: readonly InventoryLayer[], texts: Texts): Host[] {
   const { draft, faults } = examine(layers, texts);
   const ofHosts = faults.filter(({ path }) => /^(hosts|classes)\b/.test(path));
   if (ofHosts.length > 0) throw new InventoryError(ofHosts);
@@ -58,6 +68,7 @@ export function readHosts(layers: readonly LayerValidation[], texts: Texts): Hos
 
 /** The result of validating an inventory. */
 export interface Examination {
+  readonly layers: readonly InventoryLayer[];
   readonly source: Source;
   /** Its valid parts. */
   readonly draft: Draft;
@@ -68,19 +79,16 @@ export interface Examination {
 }
 
 /** @throws InventoryError when a text cannot be read at all */
-export function examine(layers: readonly LayerValidation[], texts: Texts): Examination {
+export function examine(layers: readonly InventoryLayer[], texts: Texts): Examination {
   const { source: written, faults: unreadable, included, twin } = sourceOf(texts);
-  const { source, faults: ofValues } = withReleaseValues(
-    { ...written, value: withDefaultHost(written.value) },
-    texts.textAt ?? (() => ""),
-  );
   const files = [...included, texts.inventory.file, ...(texts.overlay ? [texts.overlay.file] : [])];
   // A partly parsed file is missing values that were written, and faults about those would mislead.
   if (unreadable.length > 0) throw new InventoryError(inReadingOrder(unreadable, files));
 
-  const meant = withListsCorrected(source.value);
-  const refused = schemaFindings(meant.value);
-  const draft = draftOf(meant.value, refused);
+  const { source, faults: ofValues } = expanded(layers, written, texts);
+  const schema = inventorySchema(layers);
+  const refused = schemaFindings(schema, source.value);
+  const draft = draftOf(schema, source.value, refused);
   const cross = crossFindings(draft, {
     layers,
     isTwin: twin !== undefined,
@@ -92,12 +100,7 @@ export function examine(layers: readonly LayerValidation[], texts: Texts): Exami
       text === undefined ? [] : [{ path: JSON.parse(key) as Path, text }],
     ),
   });
-  const all = [
-    ...meant.findings,
-    ...withFittingExamples(refused, draft),
-    ...cross,
-    ...(twin ?? []),
-  ];
+  const all = [...refused, ...cross, ...(twin ?? [])];
   const located = (findings: readonly Finding[]) =>
     inReadingOrder(
       findings.map((finding) => locate(source, finding)),
@@ -110,12 +113,20 @@ export function examine(layers: readonly LayerValidation[], texts: Texts): Exami
   const warnings = located(all.filter(({ warning }) => warning)).filter(
     ({ path }) => !faults.some((fault) => fault.path === path),
   );
-  return { source, draft, faults, warnings };
+  return { layers, source, draft, faults, warnings };
 }
 
-interface Merged {
-  readonly source: Source;
-  readonly faults: readonly Fault[];
+function expanded(layers: readonly InventoryLayer[], written: Source, texts: Texts): Parsed {
+  let source = written;
+  const faults = layers.flatMap(({ expand }) => {
+    const result = expand?.(source, texts.textAt ?? (() => ""));
+    source = result?.source ?? source;
+    return result?.faults ?? [];
+  });
+  return { source, faults };
+}
+
+interface Merged extends Parsed {
   readonly included: readonly string[];
   /** What the twin changes or lacks. @default absent: the overlay is not a twin's */
   readonly twin?: readonly Finding[];

@@ -1,32 +1,34 @@
 import { z } from "zod";
 import type { Path } from "./fault";
 import type { JsonSchema } from "./json-schema";
-import { inventory } from "./schema/inventory";
 import { entryOfOneOrList } from "./schema/one-or-list";
 import { ownValue } from "./source";
 
-/** Examples and default of the value at a path. */
-export function metaAt(path: Path): Pick<JsonSchema, "examples" | "default"> {
-  return { ...schemaAt(path)?.meta(), ...schemaAt(path, false)?.meta() } as JsonSchema;
+/** What a schema says about the value at a path. */
+export interface Field extends Pick<JsonSchema, "examples" | "default"> {
+  /** Without the wrapper that makes it optional; undefined for an unknown key. */
+  readonly schema: z.ZodType | undefined;
+  readonly isOptional: boolean;
+  /** The names of its fields. Empty if it is no mapping, or if any name is allowed. */
+  readonly keys: readonly string[];
 }
 
-/** The fields of the mapping at a path, by name; undefined if any name is allowed. */
-export function shapeAt(path: Path): Record<string, z.ZodType> | undefined {
-  const schema = asMapping(schemaAt(path));
-  return schema instanceof z.ZodObject ? (schema.shape as Record<string, z.ZodType>) : undefined;
-}
-
-/** The schema of the value at a path. @param bare without the wrapper that makes it optional */
-export function schemaAt(path: Path, bare = true): z.ZodType | undefined {
-  let schema: z.ZodType | undefined = inventory;
-  for (const step of path) {
-    const entry: z.ZodType | undefined = entryOfOneOrList(unwrapped(schema));
-    schema =
-      entry && typeof step === "number"
-        ? entry
-        : inside(entry ?? asMapping(unwrapped(schema)), step);
-  }
-  return bare ? (entryOfOneOrList(unwrapped(schema)) ?? unwrapped(schema)) : schema;
+export function fieldAt(root: z.ZodType, path: Path): Field {
+  const declared = path.reduce<z.ZodType | undefined>((outer, step) => {
+    const entry = entryOfOneOrList(unwrapped(outer));
+    if (entry && typeof step === "number") return entry;
+    return inside(entry ?? asMapping(unwrapped(outer)), step);
+  }, root);
+  const schema = entryOfOneOrList(unwrapped(declared)) ?? unwrapped(declared);
+  const mapping = asMapping(schema);
+  return {
+    ...(declared instanceof z.ZodDefault && { default: declared.def.defaultValue }),
+    ...schema?.meta(),
+    ...declared?.meta(),
+    schema,
+    isOptional: declared !== unwrapped(declared),
+    keys: mapping instanceof z.ZodObject ? Object.keys(mapping.shape) : [],
+  };
 }
 
 function inside(schema: z.ZodType | undefined, step: string | number): z.ZodType | undefined {
@@ -45,5 +47,9 @@ function asMapping(schema: z.ZodType | undefined): z.ZodType | undefined {
 }
 
 function unwrapped(schema: z.ZodType | undefined): z.ZodType | undefined {
-  return schema instanceof z.ZodOptional ? unwrapped(schema.unwrap() as z.ZodType) : schema;
+  const isWrapper =
+    schema instanceof z.ZodOptional ||
+    schema instanceof z.ZodDefault ||
+    schema instanceof z.ZodPrefault;
+  return isWrapper ? unwrapped(schema.unwrap() as z.ZodType) : schema;
 }

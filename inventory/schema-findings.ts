@@ -1,12 +1,9 @@
 import { z } from "zod";
+import { composeNames } from "./compose-names";
 import { type Finding, type Path, pathText } from "./fault";
-import { foreignValue } from "./foreign-fields";
-import { isMapping } from "./is-mapping";
 import { codeOf, onOneLine } from "./one-line";
-import { metaAt, schemaAt } from "./schema-at";
-import { inventory } from "./schema/inventory";
-import { command } from "./suggest";
-import { hostGroups, misplacedSections, unknownKey } from "./unknown-keys";
+import { fieldAt } from "./schema-at";
+import { command, suggest } from "./suggest";
 
 const missing = "is missing";
 
@@ -15,117 +12,114 @@ const upgradeStep =
   "makes its web apps private and isolates its releases";
 
 /** Validates plain data against the schema. Each message says what to write instead. */
-export function schemaFindings(value: unknown): Finding[] {
-  const result = inventory.safeParse(value, { reportInput: true });
-  const misplaced = [...misplacedSections(value), ...hostGroups(value)];
-  const inside = ({ path }: Finding) =>
-    misplaced.some(({ path: [section, name] }) => path[0] === section && path[1] === name);
-  const found = result.success ? [] : result.error.issues.flatMap((issue) => findings(issue));
-  const all = [...misplaced, ...found.filter((finding) => !inside(finding))];
+export function schemaFindings(root: z.ZodType, value: unknown): Finding[] {
+  const issues = root.safeParse(value, { reportInput: true }).error?.issues ?? [];
+  const all = issues.flatMap((issue) => findings(root, issue));
   const meant = new Set(all.flatMap((finding) => (finding.meant ? [pathText(finding.meant)] : [])));
-  return once(all).filter(
+  // A number that is not a safe integer violates its range twice, which is one fault to a person.
+  const distinct = new Map(all.map((found) => [JSON.stringify([found.path, found.reason]), found]));
+  return [...distinct.values()].filter(
     ({ path, reason }) => !reason.startsWith(missing) || !meant.has(pathText(path)),
   );
 }
 
-/** A number that is not a safe integer violates its range twice, which is one fault to a person. */
-function once(all: readonly Finding[]): Finding[] {
-  return [
-    ...new Map(
-      all.map((finding) => [JSON.stringify([finding.path, finding.reason]), finding]),
-    ).values(),
-  ];
-}
-
-function findings(issue: z.core.$ZodIssue): Finding[] {
+function findings(root: z.ZodType, issue: z.core.$ZodIssue): Finding[] {
   const path = issue.path.map((step) => (typeof step === "symbol" ? String(step) : step));
   // Of one mapping or a list of them, only the form that was written is validated.
-  if (issue.code === "invalid_union" && schemaAt(path) instanceof z.ZodObject)
+  if (issue.code === "invalid_union" && fieldAt(root, path).schema instanceof z.ZodObject)
     return issue.errors[Array.isArray(issue.input) ? 1 : 0]!.flatMap((inner) =>
-      findings({ ...inner, path: [...path, ...inner.path] }),
+      findings(root, { ...inner, path: [...path, ...inner.path] }),
     );
-  if (issue.code !== "unrecognized_keys")
-    return [{ path, reason: foreignValue(path, issue.input) ?? reason(issue, path) }];
-  const around = isMapping(issue.input) ? issue.input : {};
-  return issue.keys.map((key) => unknownKey([...path, key], around));
+  if (issue.code !== "unrecognized_keys") return [{ path, reason: reason(root, issue, path) }];
+  return issue.keys.map((key) => unknownKey(root, path, key, issue.input ?? {}));
+}
+
+/** With the key that was probably meant. @param mapping the one that has the key */
+function unknownKey(root: z.ZodType, around: Path, key: string, mapping: object): Finding {
+  const path = [...around, key];
+  const { keys } = fieldAt(root, around);
+  const equivalent = composeNames.get(key)?.find((field) => keys.includes(field));
+  if (equivalent !== undefined) {
+    const meant = [...around, equivalent];
+    const reason = `is Docker Compose's name for \`${equivalent}\`; ${instead(root, meant)}`;
+    return { path, reason, meant };
+  }
+  const absent = keys.filter((other) => !Object.hasOwn(mapping, other));
+  const similar = suggest(key, absent);
+  return similar === undefined
+    ? {
+        path,
+        reason: `is unknown here; check its indentation, or remove it (known here: ${keys.toSorted().join(", ")})`,
+      }
+    : { path, reason: `is unknown; did you mean ${similar}?`, meant: [...around, similar] };
 }
 
 /** Quotes of a word processor, which YAML takes for letters. */
 const typographicQuote = /^[\p{Pi}\p{Pf}\u201a\u201e]/u;
 
-function reason(issue: z.core.$ZodIssue, path: Path): string {
-  const [sign] = (typeof issue.input === "string" && typographicQuote.exec(issue.input)) || [];
+function reason(root: z.ZodType, issue: z.core.$ZodIssue, path: Path): string {
+  const { input, message } = issue;
+  const [sign] = (typeof input === "string" && typographicQuote.exec(input)) || [];
   if (sign !== undefined)
     return `begins with ${codeOf(sign)}, which is not a quote in YAML; write plain quotes, or none`;
-  switch (issue.code) {
-    case "invalid_type":
-      return typeReason(issue.expected, issue.input, path);
-    case "invalid_value":
-      // Only for strings does the schema have a message of its own.
-      return issue.input === undefined || issue.input === null
-        ? typeReason("value", issue.input, path)
-        : typeof issue.input === "string" && issue.values.some((value) => value === +issue.input!)
-          ? "must be an integer; remove the quotes"
-          : issue.message.startsWith("Invalid")
-            ? `must be ${issue.values.length === 1 ? "" : "one of "}${issue.values.map(String).join(", ")}`
-            : issue.message;
-    case "too_small":
-    case "too_big":
-      return issue.origin === "number" || issue.origin === "int"
-        ? rangeReason(path)
-        : issue.message;
-    default:
-      return issue.message;
+  if (issue.code === "invalid_type") return typeReason(root, issue.expected, input, path);
+  if (issue.code === "invalid_value") {
+    const { values } = issue;
+    if (input === undefined || input === null) return typeReason(root, "value", input, path);
+    if (typeof input === "string" && values.includes(Number(input)))
+      return "must be an integer; remove the quotes";
+    // Only for strings does the schema have a message of its own.
+    if (!message.startsWith("Invalid")) return message;
+    return `must be ${values.length === 1 ? "" : "one of "}${values.map(String).join(", ")}`;
   }
+  const { schema } = fieldAt(root, path);
+  const isOutOfRange = issue.code === "too_small" || issue.code === "too_big";
+  return isOutOfRange && schema instanceof z.ZodNumber
+    ? `must be from ${schema.minValue} to ${schema.maxValue}`
+    : message;
 }
 
-function typeReason(expected: string, input: unknown, path: Path): string {
+function typeReason(root: z.ZodType, expected: string, input: unknown, path: Path): string {
+  const advice = instead(root, path);
   if (input === undefined)
-    return `${missing}; ${instead(path)}${pathText(path) === "defaults" ? upgradeStep : ""}`;
+    return `${missing}; ${advice}${pathText(path) === "defaults" ? upgradeStep : ""}`;
   if (input === null)
-    return `is empty; ${instead(path)}${isOptional(path) ? ", or remove the line" : ""}`;
+    return `is empty; ${advice}${isRemovable(root, path) ? ", or remove the line" : ""}`;
   switch (expected) {
-    case "string":
-      return typeof input === "object"
-        ? `must be a string; ${instead(path)}`
-        : schemaAt(path)?.safeParse(String(input)).success === false
-          ? `must be a string; ${instead(path)}`
-          : "must be a string; put the value in quotes";
+    case "string": {
+      const { schema } = fieldAt(root, path);
+      const needsQuotes =
+        typeof input !== "object" && schema?.safeParse(String(input)).success !== false;
+      return `must be a string; ${needsQuotes ? "put the value in quotes" : advice}`;
+    }
     case "int":
-    case "number":
-      return typeof input === "string" && /^\d+$/.test(input)
-        ? "must be an integer; remove the quotes"
-        : `must be an integer; ${instead(path)}`;
+    case "number": {
+      const isQuoted = typeof input === "string" && /^\d+$/.test(input);
+      return `must be an integer; ${isQuoted ? "remove the quotes" : advice}`;
+    }
     case "boolean":
       return "must be true or false";
     case "array":
-      return `must be a list; ${instead(path)}`;
+      return `must be a list; ${advice}`;
     default:
-      return `must be a mapping; ${
-        typeof input === "string" && /^[a-z][\w-]*:(?!\/\/)\S/i.test(input)
-          ? "put a plain space after the colon"
-          : path.length === 0
-            ? "write `site: home`, and put every other section on its own line"
-            : instead(path)
-      }`;
+      return `must be a mapping; ${advice}`;
   }
 }
 
 /** What to write, from the schema's own examples. */
-function instead(path: Path): string {
-  const meta = metaAt(path);
-  const example = meta.examples?.[0] ?? meta.default;
+function instead(root: z.ZodType, path: Path): string {
   const key = path.at(-1);
+  if (key === undefined) return "write `site: home`, and put every other section on its own line";
+  const field = fieldAt(root, path);
   if (typeof key === "number") {
-    const list = metaAt(path.slice(0, -1)).examples?.[0];
-    return Array.isArray(list) ? `write one like ${onOneLine(list[0])}` : below(schemaAt(path));
+    const list = fieldAt(root, path.slice(0, -1)).examples?.[0];
+    return Array.isArray(list) ? `write one like ${onOneLine(list[0])}` : below(field.schema);
   }
-  if (example === undefined || key === undefined) return below(schemaAt(path));
-  const then =
-    pathText(path) === "hosts"
-      ? `, then fetch its key with \`${command("trust", "--stack STACK")}\``
-      : "";
-  return `write a line like \`${key}: ${onOneLine(example)}\`${then}`;
+  const example = field.examples?.[0] ?? field.default;
+  if (example === undefined) return below(field.schema);
+  const trust = `, then fetch its key with \`${command("trust", "--stack STACK")}\``;
+  const line = `write a line like \`${key}: ${onOneLine(example)}\``;
+  return pathText(path) === "hosts" ? line + trust : line;
 }
 
 function below(schema: z.ZodType | undefined): string {
@@ -138,22 +132,14 @@ function below(schema: z.ZodType | undefined): string {
 }
 
 /** Whether the inventory is still complete without this value. */
-function isOptional(path: Path): boolean {
+function isRemovable(root: z.ZodType, path: Path): boolean {
   // Optional in the schema, because they may be written elsewhere, but required.
   if (["architecture", "hostKey"].includes(String(path.at(-1)))) return false;
   if (path[2] === "programs" && path[4] === "image") return false;
   // Other lines depend on these.
   if (["hosts", "classes"].includes(String(path[0])) && path.length <= 2) return false;
-  const around = schemaAt(path.slice(0, -1));
+  const around = fieldAt(root, path.slice(0, -1)).schema;
   return (
-    schemaAt(path, false) instanceof z.ZodOptional ||
-    around instanceof z.ZodRecord ||
-    around instanceof z.ZodArray
+    fieldAt(root, path).isOptional || around instanceof z.ZodRecord || around instanceof z.ZodArray
   );
-}
-
-function rangeReason(path: Path): string {
-  const schema = schemaAt(path);
-  const { minValue, maxValue } = schema as unknown as { minValue: number; maxValue: number };
-  return `must be from ${minValue} to ${maxValue}`;
 }

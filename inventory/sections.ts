@@ -1,49 +1,39 @@
 import type { z } from "zod";
 
-/** A layer's part of the inventory, which has the layer's name. */
-export interface Section<Schema extends z.ZodType, Facts> {
-  /** Its fields, each with a description, an example and the validation of its own value. */
+/** A layer's part of the inventory. */
+export interface Section<Schema extends z.ZodType = z.ZodType, Facts = unknown> {
+  readonly name: string;
+  /** Its fields, each with a description, an example, its default and its own validation. */
   readonly schema: Schema;
-  /** Its value in the `Site`: normalised, with defaults filled in. Undefined if the site does not have this layer. */
-  readonly facts: (section: z.output<Schema>) => Facts;
+  /** Its value in the `Site`. Undefined if the site does not have this layer. */
+  facts(section: z.output<Schema>): Facts;
 }
 
-/** Lets the compiler see both types. */
-export function section<Schema extends z.ZodType, Facts>(
+/** @param facts only where the `Site` has another shape than the inventory */
+export function section<Schema extends z.ZodType, Facts = z.output<Schema>>(
+  name: string,
   schema: Schema,
-  facts: (section: z.output<Schema>) => Facts,
+  facts = (value: z.output<Schema>) => value as Facts,
 ): Section<Schema, Facts> {
-  return { schema, facts };
+  return { name, schema, facts };
 }
 
-/** Sections by name. */
-export type Sections = Readonly<
-  Record<string, { readonly schema: z.ZodType; readonly facts: (section: never) => unknown }>
->;
+/**
+ * The sections by name. Each layer adds its own in its schema.ts, with `declare module`, so that
+ * the types of the inventory and of the `Site` follow from the layers without importing them.
+ */
+// eslint-disable-next-line @typescript-eslint/no-empty-object-type
+export interface Sections {}
 
-type Optional<All extends Sections> = {
-  [Name in keyof All]: undefined extends ReturnType<All[Name]["facts"]> ? Name : never;
-}[keyof All];
+export type SectionSchemas = { [Name in keyof Sections]: Sections[Name]["schema"] };
+
+type FactsOf<Name extends keyof Sections> = ReturnType<Sections[Name]["facts"]>;
+
+type OptionalName = {
+  [Name in keyof Sections]: undefined extends FactsOf<Name> ? Name : never;
+}[keyof Sections];
 
 /** The value of each section in the `Site`. */
-export type SectionFacts<All extends Sections> = {
-  readonly [Name in Exclude<keyof All, Optional<All>>]: ReturnType<All[Name]["facts"]>;
-} & { readonly [Name in Optional<All>]?: Exclude<ReturnType<All[Name]["facts"]>, undefined> };
-
-/** The sections' schemas, by name. */
-export function sectionSchemas<All extends Sections>(sections: All) {
-  const schemas = Object.entries(sections).map(([name, { schema }]) => [name, schema]);
-  return Object.fromEntries(schemas) as { [Name in keyof All]: All[Name]["schema"] };
-}
-
-/** @param inventory one that these schemas have accepted */
-export function sectionFacts<All extends Sections>(
-  sections: All,
-  inventory: Readonly<Record<string, unknown>>,
-): SectionFacts<All> {
-  const facts = Object.entries(sections).map(([name, { facts }]) => [
-    name,
-    facts(inventory[name] as never),
-  ]);
-  return Object.fromEntries(facts.filter(([, its]) => its !== undefined)) as SectionFacts<All>;
-}
+export type SectionFacts = {
+  readonly [Name in Exclude<keyof Sections, OptionalName>]: FactsOf<Name>;
+} & { readonly [Name in OptionalName]?: NonNullable<FactsOf<Name>> };

@@ -1,4 +1,3 @@
-import type { sections } from "../components/schema";
 import type { architectures, facings, roles, states } from "./schema/host";
 import type { SectionFacts } from "./sections";
 
@@ -7,7 +6,7 @@ import type { SectionFacts } from "./sections";
  * renders, components) takes this and nothing else; it holds no secret. Addresses, names and networks are normalised to the
  * form that hosts report.
  */
-export interface Site extends SectionFacts<typeof sections> {
+export interface Site extends SectionFacts {
   /** Name of the environment, a DNS label; also the cluster's name. */
   readonly name: string;
   /** Managed hosts, sorted by name, so that the order of the inventory's lines changes nothing. */

@@ -1,7 +1,37 @@
 import { type Document, visit, type YAMLError } from "yaml";
 import { codeOf } from "./one-line";
-import { isQuote, noEntry, describeSyntaxError } from "./syntax-messages";
-import { characterFault, expansionFault, type LimitFault } from "./yaml-limits";
+import { noTags } from "./walk";
+import { characterFault, expansionFault, type LimitFault, tooDeep } from "./yaml-limits";
+
+export const noDirectives =
+  "lines that begin with % are not supported; remove this one (the file is read as YAML 1.2)";
+
+/** What is wrong and what to do, where the library's own message is unclear. */
+const reasons: Partial<Record<YAMLError["code"], string>> = {
+  TAB_AS_INDENT: "this line is indented with a tab; use spaces",
+  MULTIPLE_DOCS: "a second document begins here; keep one per file, without ---",
+  TAG_RESOLVE_FAILED: noTags,
+  BAD_DIRECTIVE: noDirectives,
+  RESOURCE_EXHAUSTION: tooDeep,
+  MULTILINE_IMPLICIT_KEY:
+    "this line is not `name: value`; write a colon and a plain space after a name, or # before a comment",
+  BLOCK_AS_IMPLICIT_KEY:
+    "a second `name: value` begins in this value; give it its own line, aligned with its neighbours, or put the value in quotes",
+  BAD_SCALAR_START: "a plain value cannot begin with this character; put the value in quotes",
+  BLOCK_IN_FLOW: "between brackets, only commas separate entries; add the one that is missing",
+};
+
+const isQuote = (message: string) => /^Missing closing .quote$/.test(message);
+
+function describeSyntaxError({ code, message }: YAMLError): string {
+  // As in a cron schedule.
+  if (/^(Unexpected alias|Alias cannot be an empty)/.test(message))
+    return "a plain value cannot begin with *; put the whole value in quotes";
+  if (isQuote(message))
+    return `this quote is never closed; close it with ${message.includes("'") ? "'" : '"'}`;
+  const advice = "check the indentation, quotes and brackets of this line and those above it";
+  return reasons[code] ?? `not valid YAML: ${message}; ${advice}`;
+}
 
 /** A YAML syntax error, with a message for the user. */
 export interface SyntaxFault {
@@ -24,12 +54,12 @@ export function firstYamlFault(
 
 /** The syntax errors of a text, without those that only follow from another. */
 export function syntaxFaults(document: Document.Parsed, text: string): SyntaxFault[] {
-  const first = oddSpace(document, text) ?? indentedStart(document, text) ?? title(document, text);
+  const first = oddSpace(document, text);
   if (first !== undefined) return [first];
   return worthReporting([...document.errors, ...document.warnings]).map((error) => ({
     offset: openQuote(document, error) ?? error.pos[0],
     wholeLine: error.code === "RESOURCE_EXHAUSTION",
-    reason: continuesOnNextLine(text, error) ? overIndented : describeSyntaxError(error),
+    reason: describeSyntaxError(error),
   }));
 }
 
@@ -54,23 +84,6 @@ function oddSpace(document: Document.Parsed, text: string): SyntaxFault | undefi
   return { offset, wholeLine: false, reason };
 }
 
-/** The first name of a file sets the indentation of all others. If it is indented by mistake, the library blames the others. */
-function indentedStart(document: Document.Parsed, text: string): SyntaxFault | undefined {
-  const [before = "", start = ""] = /^(?:[ \t]*(?:#.*)?\r?\n)*( +)(?=[^ #-])/.exec(text) ?? [];
-  const [error] = document.errors;
-  if (start === "" || error?.message !== "Unexpected scalar at node end") return undefined;
-  if (text.charAt(error.pos[0] - 1) !== "\n") return undefined;
-  const reason = "this line is indented, but the keys after it are not; remove its leading spaces";
-  return { offset: before.length - start.length, wholeLine: true, reason };
-}
-
-/** A title above the first key is read as the whole document, and the library blames what follows it. */
-function title({ errors }: Document.Parsed, text: string): SyntaxFault | undefined {
-  const [all = "", line] = /^(?:(?:---|[ \t]*(?:#.*)?)\r?\n)*([\p{L}\d=].*)/u.exec(text) ?? [];
-  if (errors.length === 0 || line === undefined || /:(\s|$)/.test(line)) return undefined;
-  return { offset: all.length - line.length, wholeLine: true, reason: noEntry };
-}
-
 /** Where a quote was opened that is never closed. The library reports where its text ends, which may be far below. */
 function openQuote(document: Document.Parsed, error: YAMLError): number | undefined {
   if (error.code !== "MISSING_CHAR" || !isQuote(error.message)) return undefined;
@@ -82,15 +95,6 @@ function openQuote(document: Document.Parsed, error: YAMLError): number | undefi
   });
   return opened;
 }
-
-/** Whether a value that contains a colon continues on the next line, which was meant to be a line of its own. */
-function continuesOnNextLine(text: string, { code, pos: [start] }: YAMLError): boolean {
-  if (code !== "BLOCK_AS_IMPLICIT_KEY") return false;
-  const [line = ""] = text.slice(start).split("\n", 1);
-  return !/:(\s|$)/.test(line);
-}
-
-const overIndented = "the next line is read as part of this value; align it with this value's key";
 
 /** After a tab or a broken line the parser guesses, and most further errors only follow from that. */
 function worthReporting(errors: readonly YAMLError[]): YAMLError[] {

@@ -10,7 +10,6 @@ import {
   type YAMLMap,
 } from "yaml";
 import { type Fault, type Path, pathText } from "./fault";
-import { notIndented } from "./not-indented";
 import { type Position, positionKey } from "./source";
 
 export const noTags = "tags (!name) are not supported; write a plain value";
@@ -70,13 +69,7 @@ export class Walk {
     taken: readonly string[] = [],
   ): Record<string, unknown> {
     const entries = new Map<string, unknown>();
-    const outside = notIndented(map, path);
-    for (const { section, first } of outside) {
-      const reason = `belongs inside ${pathText(section)}; indent all that belongs there`;
-      this.fault(first, [...path, String(first)], reason);
-    }
-    const lost = outside.flatMap((found) => found.entries);
-    for (const { key, value } of map.items.filter((pair) => !lost.includes(pair))) {
+    for (const { key, value } of map.items) {
       const keyNode = key as Node;
       if (!isScalar(keyNode) || keyNode.value === null || keyNode.value === "") {
         this.fault(keyNode ?? map, path, "a key must be a plain scalar; write `name: value`");

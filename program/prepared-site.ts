@@ -2,11 +2,10 @@ import { existsSync } from "node:fs";
 import { RunError } from "@pulumi/pulumi";
 import { unreadableLock } from "../artifacts/load";
 import type { Secrets } from "../components/common/secrets";
-import { secretFaults } from "../components/site/validate-secrets";
+import { secretFaults } from "../components/site/prerequisites";
 import { InventoryError } from "../inventory/inventory-error";
-import type { Examination } from "../inventory/read";
+import { type Examination, isMissingHostKey, siteWithoutHostKeys } from "../inventory/read";
 import type { Site } from "../inventory/site";
-import { isMissingHostKey, siteWithoutHostKeys } from "../inventory/without-host-keys";
 
 /**
  * The site of a stack that has its host keys and its lock file. A new stack lacks both, and its secrets, and one preview names all three.

@@ -6,8 +6,7 @@ import { parseMachine } from "../commands/init/arguments";
 import { siteFiles } from "../commands/init/files";
 import { layers } from "../components/layers";
 import { uncoveredWarnings } from "../components/data/recovery/coverage";
-import { examine } from "../inventory/read";
-import { siteWithoutHostKeys } from "../inventory/without-host-keys";
+import { examine, siteWithoutHostKeys } from "../inventory/read";
 import { siteOf, stackDocument } from "./support/stacks";
 
 const pages = [

@@ -501,6 +501,10 @@ export interface Inventory {
      */
     class?: string;
     /**
+     * PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. `npx croft up` erases the data of one that no longer exists, or that it deletes. No release may declare it.
+     */
+    erase?: string[];
+    /**
      * Makes the volumes of releases from images [local](volumes.md#local-volumes), unless they say `local: false`. A container with such a volume and without a `host` runs on this worker, and the release's other containers run beside it.
      */
     defaultHost?: string;
@@ -508,10 +512,6 @@ export interface Inventory {
      * Whether the [claims of charts](volumes.md#the-claims-of-charts) are local volumes on the `defaultHost` too.
      */
     localCharts?: boolean;
-    /**
-     * PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. `npx croft up` erases the data of one that no longer exists, or that it deletes. No release may declare it.
-     */
-    erase?: string[];
     /**
      * Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](data-safety.md#a-volume-that-would-be-left-behind), even though it then starts empty. Their data stay on disk. `NAMESPACE/POD.UID`, as its refusal prints it, gives up a pod's [data outside its volumes](data-safety.md#data-outside-volumes), and `RELEASE/CONTAINER` those that a new volume hides.
      */
@@ -674,13 +674,13 @@ export interface Inventory {
          */
         server?: string;
         /**
-         * The login, if the server needs one. Its password is the stack secret `alertMailPassword`.
-         */
-        username?: string;
-        /**
          * Whether to require TLS. Turn it off only for a relay at home that needs no login.
          */
         tls?: boolean;
+        /**
+         * The login, if the server needs one. Its password is the stack secret `alertMailPassword`.
+         */
+        username?: string;
       };
       /**
        * Sends alerts through a Telegram bot, whose token is the stack secret `alertTelegramToken`.

@@ -21,17 +21,16 @@ import {
   sharedWriterWarnings,
   withRenderedCharts,
 } from "../../components/releases";
-import { lockFaults } from "../../components/site/validate-lock";
+import { lockFaults } from "../../components/site/prerequisites";
 import { nestedPathWarnings } from "../../components/data/volumes";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
 import { settingsOf } from "../../inventory/project";
 import { wasCreated } from "../pulumi-cli";
-import { examine } from "../../inventory/read";
+import { examine, siteWithoutHostKeys } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
-import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";

@@ -1,9 +1,8 @@
 /** Whether a machine can carry some roles, by the checks of the preview. */
 import { capacityFaults, memoryFaults, parseCapacity, planHost } from "../../components/host";
 import { layers } from "../../components/layers";
-import { examine } from "../../inventory/read";
+import { examine, siteWithoutHostKeys } from "../../inventory/read";
 import { roles as allRoles } from "../../inventory/schema/host";
-import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 import { type NewHost, siteFiles } from "./files";
 import type { Facts } from "./plan";
 

@@ -1,8 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { layers } from "../../components/layers";
-import { examine } from "../../inventory/read";
+import { examine, siteWithoutHostKeys } from "../../inventory/read";
 import { command } from "../../inventory/suggest";
-import { siteWithoutHostKeys } from "../../inventory/without-host-keys";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
 import { ownTextsOf } from "../site";

@@ -3,6 +3,7 @@ import { buffer } from "node:stream/consumers";
 import { passwordSetting } from "../../components/addons/registries";
 import { generatedSecret, secretSettings, seedSetting } from "../../components/releases";
 import { userPasswordSetting } from "../../components/addons/web";
+import { stackSecrets } from "../../components/site/prerequisites";
 import { readStackSecret } from "../pulumi-cli";
 import type { Site } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";
@@ -14,7 +15,6 @@ import { configKeyOf, readConfig, storeSecrets } from "../store-secrets";
 import { table } from "../table";
 import { ensurePulumi } from "../up/cli";
 import { ensureStack } from "../up/stack";
-import { stackSecrets } from "./names";
 
 const usage = `${command("secret", "list [--stack STACK]")}
 ${command("secret", "show NAME [--stack STACK]")}

@@ -1,16 +1,9 @@
+import { type Disk, parseDisks, shortagesOf } from "../../components/common/disks";
+import type { HostAnswers, Problem, Questions, Survey } from "../../components/common/health-topic";
 import type { Host } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
+import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";
-import {
-  type Disk,
-  type HostAnswers,
-  parseDisks,
-  type Problem,
-  type Questions,
-  shortagesOf,
-  type Survey,
-} from "../../components/site/health";
-import { statusScript } from "./script";
 import { DAY_SECONDS, duration, percent } from "../../components/common/units";
 
 /** A host's line. What it has not reported is absent. */
@@ -38,6 +31,8 @@ const HOT_CELSIUS = 80;
 const CLOCK_SECONDS = 10;
 /** Users who patch once a month never see this. */
 const LISTS_DAYS = 35;
+
+const statusScript = shellScripts(__dirname, "hosts.sh");
 
 /** For every host. */
 export const hostQuestions: Questions = {

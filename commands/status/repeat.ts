@@ -4,7 +4,7 @@ import {
   type Questions,
   type Survey,
   TIMEOUT_SECONDS,
-} from "../../components/site/health";
+} from "../../components/common/health-topic";
 import type { Host } from "../../inventory/site";
 import { planQuestions, timeoutsOf } from "./report";
 

@@ -1,8 +1,7 @@
-import { planExposure } from "../../components/site/exposure";
+import { receiverNotes } from "../../components/addons/monitoring";
 import {
   appliesTo,
   askedFor,
-  healthTopics,
   type Probe,
   type Problem,
   type Questions,
@@ -10,7 +9,9 @@ import {
   type Topic,
   type Verdict,
   verdictOf,
-} from "../../components/site/health";
+} from "../../components/common/health-topic";
+import { planExposure } from "../../components/site/exposure";
+import { statusTopics } from "../../components/site/health";
 import type { Exposure } from "../../components/outputs";
 import type { Host, Site } from "../../inventory/site";
 import { findHazards, hazardsProbe } from "./hazards/hazards";
@@ -23,36 +24,6 @@ import {
   outages,
   upkeep,
 } from "./hosts";
-import { addresses } from "./topics/addresses";
-import { alerts, receiverNotes } from "./topics/alerts";
-import { backups } from "./topics/backups";
-import { certificates } from "./topics/certificates";
-import { withEnforcers } from "./topics/enforcers";
-import { withIngresses } from "./topics/ingresses";
-import { jobs } from "./topics/jobs";
-import { operationNotes, operationQuestions } from "./topics/operations";
-import { withPods } from "./topics/pods";
-import { withRevisions } from "./topics/revisions";
-import { ups } from "./topics/ups";
-import { volumes } from "./topics/volumes";
-
-const { mesh, services, cluster, storage, pages } = healthTopics;
-
-/** The health check and the topics that only `status` has, lowest layer first, so that a cause stands before its effects. */
-const topics = {
-  mesh,
-  services,
-  addresses,
-  cluster: withIngresses(withEnforcers(withRevisions(withPods(cluster)))),
-  storage,
-  volumes,
-  pages,
-  jobs,
-  certificates,
-  backups,
-  ups,
-  alerts,
-};
 
 /** A problem as `status` prints it. */
 export type Attention = Pick<Problem, "subject" | "problem" | "advice" | "log">;
@@ -78,13 +49,8 @@ export interface Report {
 
 /** All that a host is asked. */
 export function planQuestions(site: Site, host: Host): Questions {
-  const ofTopics = Object.values(topics).map((topic) => topic.questions(site, host));
-  return Object.assign(
-    { hazards: hazardsProbe(site, host) },
-    hostQuestions,
-    operationQuestions(site, host),
-    ...ofTopics,
-  );
+  const ofTopics = Object.values(statusTopics).map((topic) => topic.questions(site, host));
+  return Object.assign({ hazards: hazardsProbe(site, host) }, hostQuestions, ...ofTopics);
 }
 
 /** The probes whose timeout would be reported as a problem. */
@@ -93,17 +59,18 @@ export function timeoutsOf(survey: Survey): Probe[] {
     ...survey.answered.flatMap(({ host, answers }) =>
       lateQuestions(answers).map((question) => ({ host, question })),
     ),
-    ...Object.entries(topics)
+    ...Object.entries(statusTopics)
       .filter(([, topic]) => appliesTo(survey.site, topic))
-      .flatMap(([name, { judge }]) => verdictOf(name, judge, survey).problems)
+      .flatMap(([name, { evaluate }]) => verdictOf(name, evaluate, survey).problems)
       .flatMap(({ timeouts = [] }) => timeouts),
   ];
 }
 
 /** The names of the releases whose pods, web apps or last change would be reported. */
 export function failingReleases(survey: Survey): string[] {
-  const names = Object.entries({ cluster: withRevisions(cluster), pages })
-    .flatMap(([name, { judge }]) => verdictOf(name, judge, survey).problems)
+  const names = Object.entries(statusTopics)
+    .filter(([, topic]) => appliesTo(survey.site, topic))
+    .flatMap(([name, { evaluate }]) => verdictOf(name, evaluate, survey).problems)
     .flatMap(({ release, unlisted }) => (unlisted || release === undefined ? [] : release));
   return [...new Set(names)];
 }
@@ -111,7 +78,7 @@ export function failingReleases(survey: Survey): string[] {
 export function reportOf(survey: Survey): Report {
   const { site, stack, now, answered } = survey;
   const hosts = site.hosts.map((host) => hostStatus(host, survey));
-  const layers = Object.entries(topics).map(([name, topic]) => ({
+  const layers = Object.entries(statusTopics).map(([name, topic]) => ({
     name,
     ...layerOf(name, topic, survey),
   }));
@@ -125,11 +92,7 @@ export function reportOf(survey: Survey): Report {
       ...verdictOf("hazards", hazardsOf, survey).problems,
       ...upkeep(hosts, stack),
     ],
-    notes: [
-      ...operationNotes(survey),
-      ...layers.flatMap(({ notes }) => notes),
-      ...receiverNotes(site),
-    ],
+    notes: [...layers.flatMap(({ notes }) => notes), ...receiverNotes(site)],
     hosts,
     layers: Object.fromEntries(
       layers.map(({ name, state, summary }) => [name, { state, summary }]),
@@ -145,7 +108,7 @@ function layerOf(
 ): LayerStatus & Pick<Report, "attention" | "notes"> {
   if (!appliesTo(survey.site, topic))
     return { state: "absent", summary: "not in the inventory", attention: [], notes: [] };
-  const { summary, problems, incomplete, notes = [] } = verdictOf(name, topic.judge, survey);
+  const { summary, problems, incomplete, notes = [] } = verdictOf(name, topic.evaluate, survey);
   const attention = problems
     .filter(({ unlisted }) => !unlisted)
     .map(({ subject, problem, advice, log = [] }) => ({

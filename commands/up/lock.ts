@@ -7,8 +7,8 @@ import {
   unlockedImages,
   withRenderedCharts,
 } from "../../components/releases";
+import { lockFaults } from "../../components/site/prerequisites";
 import { lockProject } from "../lock/project";
-import { lockFaults } from "../../components/site/validate-lock";
 import { defaults } from "../../inventory/defaults";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";

@@ -49,12 +49,12 @@ const eachEntry =
 export const optionFields = {
   hardened: z
     .boolean()
-    .optional()
+    .default(true)
     .describe(
       "Whether to [harden the cluster](security.md#hardening): encrypted Secrets, an audit log, no profiling, and strict " +
         "file modes.",
     )
-    .meta({ default: true, examples: [false] }),
+    .meta({ examples: [false] }),
   apiServerArgs: z
     .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
     .superRefine(eachEntry(flagReason))

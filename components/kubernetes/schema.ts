@@ -4,39 +4,14 @@ import { clusterImagesOf, kubeadmImages } from "../../artifacts/versions";
 import { parseRange, stemOf } from "../../inventory/address-range";
 import { canonicalNetwork, parseAddress } from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
+import { exampleContainerd, exampleVersion } from "../../inventory/schema/kubernetes";
 import { network, text, version } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
+import { sortedEntries } from "../../inventory/sorted-entries";
 import { corefile } from "./corefile";
 import { optionFields } from "./options-schema";
 
-export interface Kubernetes {
-  /** "v1.36.2" */
-  readonly version: string;
-  /** "2.3.9" */
-  readonly containerd: string;
-  readonly podNetwork: string;
-  readonly serviceNetwork: string;
-  /** Virtual IP on the local network, which fails over to another host. @default absent: there is none */
-  readonly address?: string;
-  /** Ranges of the local network for Services: "192.168.1.240-192.168.1.250". @default absent: there are none */
-  readonly serviceAddresses?: readonly string[];
-  /** @default absent: metrics-server is not installed */
-  readonly metricsServer?: true;
-  /** @default absent: it is turned off, and NetworkPolicies have no effect */
-  readonly networkPolicies?: true;
-  /** @default absent: it is turned off, and Croft writes no NetworkPolicy for a chart */
-  readonly chartPolicies?: true;
-  /** How many releases are installed at a time. */
-  readonly parallelReleases: number;
-  /** @default absent: it is turned off */
-  readonly hardened?: true;
-  /** By name, without the dashes. @default absent: none */
-  readonly apiServerArgs?: Readonly<Record<string, string>>;
-  /** Fields of a KubeletConfiguration. @default absent: none */
-  readonly kubeletConfig?: Readonly<Record<string, unknown>>;
-  /** CoreDNS's configuration. @default "" kubeadm's own */
-  readonly corefile: string;
-}
+export type Kubernetes = NonNullable<ReturnType<typeof kubernetesSection.facts>>;
 
 export const defaults = {
   /** The defaults of flannel and kubeadm. */
@@ -45,10 +20,6 @@ export const defaults = {
   /** What a Raspberry Pi carries. */
   parallelReleases: 2,
 } as const;
-
-/** The example in messages and in the reference. */
-export const exampleVersion = "v1.36.8";
-export const exampleContainerd = "2.3.9";
 
 function unknownImages(version: string): string | undefined {
   if (clusterImagesOf(version) !== undefined) return undefined;
@@ -86,13 +57,11 @@ const schema = z
       .describe("Version of containerd, the container runtime.")
       .meta({ examples: [exampleContainerd] }),
     podNetwork: network(defaults.podNetwork)
-      .optional()
-      .describe("Pod network (CIDR). Each node gets a /24 of it, or a /64 with IPv6.")
-      .meta({ default: defaults.podNetwork }),
+      .default(defaults.podNetwork)
+      .describe("Pod network (CIDR). Each node gets a /24 of it, or a /64 with IPv6."),
     serviceNetwork: network(defaults.serviceNetwork)
-      .optional()
-      .describe("Service network (CIDR), from which Services get their cluster IPs.")
-      .meta({ default: defaults.serviceNetwork }),
+      .default(defaults.serviceNetwork)
+      .describe("Service network (CIDR), from which Services get their cluster IPs."),
     address: virtualIp
       .optional()
       .describe(
@@ -112,34 +81,34 @@ const schema = z
       .meta({ examples: [["192.168.1.240-192.168.1.250"]] }),
     metricsServer: z
       .boolean()
-      .optional()
+      .default(false)
       .describe(
         "Whether to install metrics-server, which provides CPU and memory usage to `kubectl top` and autoscalers.",
       )
-      .meta({ default: false, examples: [true] }),
+      .meta({ examples: [true] }),
     networkPolicies: z
       .boolean()
-      .optional()
+      .default(true)
       .describe(
         "Whether to enforce NetworkPolicies, and to [isolate the releases](network-policies.md) from each " +
           "other and the public ones from the home network.",
       )
-      .meta({ default: true, examples: [false] }),
+      .meta({ examples: [false] }),
     chartPolicies: z
       .boolean()
-      .optional()
+      .default(true)
       .describe("Whether `networkPolicies` also [isolates each chart](network-policies.md#charts).")
-      .meta({ default: true, examples: [false] }),
+      .meta({ examples: [false] }),
     parallelReleases: z
       .int()
       .min(1)
       .max(100)
-      .optional()
+      .default(defaults.parallelReleases)
       .describe(
         "How many releases are [installed at a time](applications.md#order-of-installation). Write 2 for a Raspberry Pi, and up " +
           "to 8 for several PCs. It is required on a site with charts.",
       )
-      .meta({ default: defaults.parallelReleases, examples: [4] }),
+      .meta({ examples: [4] }),
     ...optionFields,
     corefile: corefile
       .optional()
@@ -151,35 +120,30 @@ const schema = z
     "The Kubernetes cluster, which kubeadm builds on the hosts with the role `control-plane` or `worker`.",
   );
 
-export const kubernetesSection = section(
-  schema.optional(),
-  (kubernetes): Kubernetes | undefined =>
-    kubernetes && {
-      version: kubernetes.version,
-      containerd: kubernetes.containerd,
-      podNetwork: canonicalNetwork(kubernetes.podNetwork ?? defaults.podNetwork),
-      serviceNetwork: canonicalNetwork(kubernetes.serviceNetwork ?? defaults.serviceNetwork),
-      ...(kubernetes.address && { address: kubernetes.address }),
-      ...(kubernetes.serviceAddresses && { serviceAddresses: kubernetes.serviceAddresses }),
-      ...(kubernetes.metricsServer && { metricsServer: true }),
-      ...(kubernetes.networkPolicies !== false && {
-        networkPolicies: true,
-        ...(kubernetes.chartPolicies !== false && { chartPolicies: true }),
-      }),
-      parallelReleases: kubernetes.parallelReleases ?? defaults.parallelReleases,
-      ...(kubernetes.hardened !== false && { hardened: true }),
-      ...(kubernetes.apiServerArgs && {
-        // Sorted, so that their order in the inventory restarts nothing.
-        apiServerArgs: Object.fromEntries(
-          Object.entries(kubernetes.apiServerArgs)
-            .map(([name, value]) => [name, String(value)] as const)
-            .sort(([a], [b]) => (a < b ? -1 : 1)),
-        ),
-      }),
-      kubeletConfig: {
-        ...kubernetes.kubeletConfig,
-        seccompDefault: kubernetes.kubeletConfig?.["seccompDefault"] ?? true,
-      },
-      corefile: kubernetes.corefile ?? "",
-    },
-);
+export const kubernetesSection = section("kubernetes", schema.optional(), (kubernetes) => {
+  if (kubernetes === undefined) return undefined;
+  const { metricsServer, networkPolicies, chartPolicies, parallelReleases, ...rest } = kubernetes;
+  const { hardened, apiServerArgs, kubeletConfig, corefile = "", ...others } = rest;
+  // Sorted, so that their order in the inventory restarts nothing.
+  const args = sortedEntries(apiServerArgs).map(([name, value]) => [name, String(value)] as const);
+  const seccompDefault = kubeletConfig?.["seccompDefault"] ?? true;
+  return {
+    ...others,
+    podNetwork: canonicalNetwork(others.podNetwork),
+    serviceNetwork: canonicalNetwork(others.serviceNetwork),
+    ...(metricsServer && { metricsServer }),
+    ...(networkPolicies && { networkPolicies, ...(chartPolicies && { chartPolicies }) }),
+    parallelReleases,
+    ...(hardened && { hardened }),
+    ...(apiServerArgs && { apiServerArgs: Object.fromEntries(args) }),
+    kubeletConfig: { ...kubeletConfig, seccompDefault } as Record<string, unknown>,
+    /** Empty for kubeadm's own. */
+    corefile,
+  };
+});
+
+declare module "#inventory/sections" {
+  interface Sections {
+    kubernetes: typeof kubernetesSection;
+  }
+}

@@ -1,10 +1,5 @@
 import { apiPort } from "../../inventory/api-port";
-import {
-  type LayerValidation,
-  type Listener,
-  type OwnNetwork,
-  tcp,
-} from "../../inventory/validate/contract";
+import { type Listener, type OwnNetwork, tcp } from "../../inventory/validate/contract";
 import { clusterAdvice, rolesAdvice, roleWithoutSection } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
@@ -17,7 +12,7 @@ import { defaults } from "./schema";
 import { vxlanPort } from "../host/firewall";
 
 /** Ports of the cluster's own components. @see kubernetes.io, "Ports and Protocols" */
-function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+export function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const controls = roles.includes("control-plane");
   return [
     ...(controls && inventory.kubernetes !== undefined ? tcp("the Kubernetes API", apiPort) : []),
@@ -32,7 +27,7 @@ function kubernetesListeners({ inventory }: Draft, { roles }: DraftHost): Listen
   ];
 }
 
-function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNetwork[] {
+export function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNetwork[] {
   if (kubernetes === undefined) return [];
   const of = (field: "podNetwork" | "serviceNetwork", label: string): OwnNetwork => ({
     path: ["kubernetes", field],
@@ -47,7 +42,7 @@ function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNetwork[] 
  * Roles without the section and the section without roles; invalid keys of labels, duplicate taints and roles, and labels
  * and taints that cannot work.
  */
-function kubernetesFindings(draft: Draft): Finding[] {
+export function kubernetesFindings(draft: Draft): Finding[] {
   return [
     ...roleWithoutSection(draft, ["control-plane", "worker"], "kubernetes", clusterAdvice(draft)),
     ...withoutControlPlane(draft),
@@ -157,9 +152,3 @@ function duplicates(list: readonly (string | undefined)[], path: readonly string
       : [];
   });
 }
-
-export const kubernetesValidation: LayerValidation = {
-  findings: kubernetesFindings,
-  networks: kubernetesNetworks,
-  listeners: kubernetesListeners,
-};

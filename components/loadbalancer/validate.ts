@@ -1,7 +1,7 @@
 import { apiPort } from "../../inventory/api-port";
 import {
   type ValidationContext,
-  type LayerValidation,
+  type InventoryLayer,
   type Listener,
   tcp,
 } from "../../inventory/validate/contract";
@@ -12,14 +12,14 @@ import type { Finding } from "../../inventory/fault";
 import { contains, networkOf, parseAddress, parseNetwork } from "../../inventory/network";
 import { virtualIpHosts } from "./virtual-ip-hosts";
 
-function loadBalancerListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+export function loadBalancerListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   return roles.includes("load-balancer") && inventory.kubernetes !== undefined
     ? tcp("the Kubernetes API", apiPort)
     : [];
 }
 
 /** Faults of balancers, and of their virtual IP. */
-function loadBalancerFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
+export function loadBalancerFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
   return [...idleFindings(draft), ...addressFindings(draft, layers)];
 }
 
@@ -35,7 +35,7 @@ function idleFindings({ inventory, hosts, rolesKnown, isRefused }: Draft): Findi
     }));
 }
 
-function addressFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+function addressFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const { inventory, hosts, rolesKnown } = draft;
   const text = inventory.kubernetes?.address;
   const address = parseAddress(text ?? "");
@@ -64,8 +64,3 @@ function addressFindings(draft: Draft, layers: readonly LayerValidation[]): Find
         `${text} is in no network of ${candidates.map(({ name }) => name).join(", ")}; write a free address of theirs`,
       );
 }
-
-export const loadBalancerValidation: LayerValidation = {
-  findings: loadBalancerFindings,
-  listeners: loadBalancerListeners,
-};

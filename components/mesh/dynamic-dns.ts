@@ -4,7 +4,6 @@ import { File } from "../../provider/kinds/file/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import { sha256 } from "../../provider/text";
 import type { ManagedHost } from "../host/managed-host";
-import type { ComponentFault } from "../common/refuse";
 import type { Secrets } from "../common/secrets";
 import { endpointHostOf } from "./endpoint";
 import { dynamicDnsSetting } from "./endpoint-schema";
@@ -22,13 +21,6 @@ export interface DynamicDnsArgs {
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   /** Must have passed `dynamicDnsFaults`. */
   readonly secrets: Secrets;
-}
-
-/** @param known whether the stack's configuration has the password */
-export function dynamicDnsFaults({ mesh }: Site, known: boolean): ComponentFault[] {
-  if (mesh.endpoint?.dynamicDns === undefined || known) return [];
-  const reason = `has no password or token in the stack's configuration; run "npx croft secret set ${dynamicDnsSetting}"`;
-  return [{ path: "mesh.dynamicDns", reason }];
 }
 
 /**

@@ -13,14 +13,7 @@ export interface Endpoint {
   readonly dynamicDns?: DynamicDns;
 }
 
-export interface DynamicDns {
-  /** One of `namedProviders`, or the update URL of one that speaks DynDNS2. */
-  readonly provider: string;
-  /** @default absent: the provider has none */
-  readonly username?: string;
-  /** URL that answers with the client's address. @default absent: inadyn chooses */
-  readonly checkIp?: string;
-}
+export type DynamicDns = NonNullable<z.output<typeof endpointFields.dynamicDns>>;
 
 /** The stack's setting with the password or token of the account. */
 export const dynamicDnsSetting = "dynamicDnsPassword";
@@ -98,12 +91,9 @@ export function endpointOf(
   mesh: z.infer<z.ZodObject<typeof endpointFields>>,
 ): Endpoint | undefined {
   if (mesh.endpoint === undefined) return undefined;
-  const { provider, username, checkIp } = mesh.dynamicDns ?? {};
   return {
     address: canonical(mesh.endpoint),
     ...(mesh.endpointHost && { host: mesh.endpointHost }),
-    ...(provider && {
-      dynamicDns: { provider, ...(username && { username }), ...(checkIp && { checkIp }) },
-    }),
+    ...(mesh.dynamicDns && { dynamicDns: mesh.dynamicDns }),
   };
 }

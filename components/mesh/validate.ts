@@ -1,23 +1,23 @@
-import type {
-  LayerValidation,
-  ValidationContext,
-  OwnNetwork,
-} from "../../inventory/validate/contract";
+import type { Site } from "../../inventory/site";
+import type { ValidationContext, OwnNetwork } from "../../inventory/validate/contract";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { isPrivate, networkOf } from "../../inventory/network";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
+import type { ComponentFault } from "../common/refuse";
+import type { Secrets } from "../common/secrets";
+import { dynamicDnsSetting } from "./endpoint-schema";
 import { type Carrier, defaults } from "./schema";
 import { endpointFindings } from "./validate-endpoint";
 
-function meshNetworks({ inventory }: Draft): OwnNetwork[] {
+export function meshNetworks({ inventory }: Draft): OwnNetwork[] {
   const written = inventory.mesh?.network;
   return [{ path: ["mesh", "network"], label: "the mesh network", written }];
 }
 
 /** The mesh's settings, and whether its members can reach each other. */
-function meshFindings(draft: Draft, context: ValidationContext): Finding[] {
+export function meshFindings(draft: Draft, context: ValidationContext): Finding[] {
   const unrelayed = unrelayedFindings(draft);
   return [
     ...preferenceFindings(draft),
@@ -149,7 +149,8 @@ function peerFindings({ hosts, inventory, isRefused }: Draft): Finding[] {
   });
 }
 
-export const meshValidation: LayerValidation = {
-  findings: meshFindings,
-  networks: meshNetworks,
-};
+export function dynamicDnsFaults({ mesh }: Site, secrets: Secrets): ComponentFault[] {
+  if (mesh.endpoint?.dynamicDns === undefined || secrets.get(dynamicDnsSetting)) return [];
+  const reason = `has no password or token in the stack's configuration; run "npx croft secret set ${dynamicDnsSetting}"`;
+  return [{ path: "mesh.dynamicDns", reason }];
+}

@@ -19,9 +19,6 @@ export {
   podLabels,
 } from "./containers/containers";
 export { imageFaults, imageWarnings } from "./containers/images";
-export { type ScheduledJob, scheduledJobs } from "./containers/jobs";
-export { graceSeconds, nextRun } from "./containers/schedule";
-export { planAwaitedFolders, writablePaths } from "./data/host-folders";
 export {
   claimMounts,
   containerKey,
@@ -36,19 +33,15 @@ export { arrivals } from "./data/relocations";
 export { sharedWriterWarnings } from "./data/shared-writers";
 export { diagnosePods, latestPods, renderDiagnoses } from "./diagnosis/diagnose";
 export { liveSecretsOf } from "./diagnosis/live-secrets";
-export { lastLogLines, quotableLines, renderLog } from "./diagnosis/logs";
+export { lastLogLines, quotableLines } from "./diagnosis/logs";
 export { SlowImages } from "./install/slow-images";
-export { checkedAnnotation } from "./kinds/release-check/passed";
 export { newestRevision } from "./live/record";
-export { skipDeleteHooksAdvice } from "./live/chart/removal";
 export { keep, readKept } from "./live/chart/secrets";
-export { unmountedProbe, unmountedProblems } from "./live/unmounted";
 export { withApi } from "./live/with-api";
 export { namedReleasesVariable } from "./named-releases";
 export { renderContainers } from "./render";
 export { filled, literally, type Values } from "./render/values";
 export type { Release } from "./schema";
-export { allowAdvice, allows } from "./schema/allowances";
 export {
   type Build,
   type BuildConfig,

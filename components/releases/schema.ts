@@ -147,6 +147,7 @@ const release = z
   );
 
 export const releasesSection = section(
+  "releases",
   named(release)
     .optional()
     .describe(
@@ -204,4 +205,10 @@ function chartOf(url: string, version: string | undefined): Pick<Release, "chart
   if (version === undefined) return { chart: url };
   const published = { url, version };
   return { chart: chartFile(published), published };
+}
+
+declare module "#inventory/sections" {
+  interface Sections {
+    releases: typeof releasesSection;
+  }
 }

@@ -5,11 +5,7 @@ import { shown } from "../../inventory/one-line";
 import { chartFile, isChartUrl } from "../../inventory/published-chart";
 import { ownValue } from "../../inventory/source";
 import { command } from "../../inventory/suggest";
-import type {
-  ChartPlace,
-  LayerValidation,
-  ValidationContext,
-} from "../../inventory/validate/contract";
+import type { ChartPlace, ValidationContext } from "../../inventory/validate/contract";
 import { entryNameFindings } from "../../inventory/validate/names";
 import { workerFindings } from "../../inventory/validate/roles";
 import { containerFindings } from "./validate/containers";
@@ -17,7 +13,7 @@ import { type DraftRelease, found } from "./validate/drafts";
 import { orderFindings } from "./validate/order";
 import { longestRelease, privateKey } from "./validate/secrets";
 
-function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding[] {
+export function releasesFindings(draft: Draft, { chartAt }: ValidationContext): Finding[] {
   const releases = Object.entries(draft.inventory.releases ?? {});
   return [
     ...entryNameFindings("releases", draft.inventory.releases, lengthReason),
@@ -184,7 +180,3 @@ function globalFindings(values: object, path: Path): Finding[] {
       ]
     : [];
 }
-
-export const releasesValidation: LayerValidation = {
-  findings: releasesFindings,
-};

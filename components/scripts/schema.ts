@@ -2,17 +2,8 @@ import { z } from "zod";
 import { named, text } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
 
-export interface OwnScript {
-  readonly name: string;
-  /** Names of its hosts, besides those of `classes`. If both are empty, it is for all hosts. */
-  readonly hosts: readonly string[];
-  readonly classes: readonly string[];
-  readonly create: string;
-  /** @default "" `create` runs again */
-  readonly update: string;
-  /** @default "" nothing runs */
-  readonly delete: string;
-}
+/** Without `hosts` and `classes`, it is for all hosts. */
+export type OwnScript = NonNullable<ReturnType<typeof scriptsSection.facts>>[number];
 
 /** A script is passed in an environment variable, which Linux limits to twice this size. */
 const longestBytes = 65_536;
@@ -64,14 +55,20 @@ const schema = named(script)
       "in the order listed.",
   );
 
-export const scriptsSection = section(schema, (scripts = {}): readonly OwnScript[] | undefined => {
-  const all = Object.entries(scripts).map(([name, its]) => ({
+export const scriptsSection = section("scripts", schema, (scripts = {}) => {
+  const all = Object.entries(scripts).map(([name, { hosts = [], classes = [], ...commands }]) => ({
     name,
-    hosts: its.hosts ?? [],
-    classes: its.classes ?? [],
-    create: its.create,
-    update: its.update ?? "",
-    delete: its.delete ?? "",
+    hosts,
+    classes,
+    create: commands.create,
+    update: commands.update ?? "",
+    delete: commands.delete ?? "",
   }));
   return all.length === 0 ? undefined : all;
 });
+
+declare module "#inventory/sections" {
+  interface Sections {
+    scripts: typeof scriptsSection;
+  }
+}

@@ -1,4 +1,3 @@
-import type { LayerValidation } from "../../inventory/validate/contract";
 import { entryNameFindings } from "../../inventory/validate/names";
 import type { Draft } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
@@ -18,10 +17,8 @@ function unknownNames(draft: Draft, field: "hosts" | "classes", noun: string): F
   );
 }
 
-const findings = (draft: Draft): Finding[] => [
+export const scriptsFindings = (draft: Draft): Finding[] => [
   ...entryNameFindings("scripts", draft.inventory.scripts),
   ...unknownNames(draft, "hosts", "host"),
   ...unknownNames(draft, "classes", "class"),
 ];
-
-export const scriptsValidation: LayerValidation = { findings };

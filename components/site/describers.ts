@@ -3,22 +3,13 @@ import type { Describer, Describers, Description } from "../../provider/descript
 import type { Properties } from "../../provider/kind";
 import { type AnyKind, loadKinds } from "../../provider/kinds/registry";
 import { typesIn } from "../../provider/urn";
-import { policiesDescribers } from "../addons/network-policies/describe";
+import { layers } from "../layers";
 import type { DatacentreOutputs, Opening } from "../outputs";
-import { type LayerDescribers, pluginDescriber } from "../common/plugin-descriptions";
-import { releasesDescribers } from "../releases/describe";
-import { volumesDescribers } from "../data/volumes/describe";
-import { authorityDescribers, webDescribers } from "../addons/web/describe";
+import { pluginDescriber } from "../common/plugin-descriptions";
 import { describePublication } from "../addons/web/describe-access";
 
 /** By the type of the component. */
-const ofLayers: Readonly<Record<string, LayerDescribers>> = {
-  "croft:network-policies:NetworkPolicies": policiesDescribers,
-  "croft:releases:Releases": releasesDescribers,
-  "croft:volumes:Volumes": volumesDescribers,
-  "croft:web:PageAuthority": authorityDescribers,
-  "croft:web:Web": webDescribers,
-};
+const ofLayers = new Map(layers.flatMap(({ describers = {} }) => Object.entries(describers)));
 
 /** The site itself has its outputs in place of inputs. */
 const datacentre: Describer<DatacentreOutputs> = {
@@ -39,7 +30,7 @@ function describeOpening(address: string, { purpose, login }: Opening): Descript
 export function describersOf(kinds: ReadonlyMap<string, AnyKind>): Describers {
   return (urn) => {
     const [type = "", parent = ""] = typesIn(urn).reverse();
-    const own = type === "croft:index:Datacentre" ? datacentre : ofLayers[parent]?.[type];
+    const own = type === "croft:index:Datacentre" ? datacentre : ofLayers.get(parent)?.[type];
     return (own as Describer<Properties> | undefined) ?? kinds.get(type) ?? pluginDescriber(type);
   };
 }

@@ -9,54 +9,12 @@ import {
   version,
 } from "../../inventory/schema/texts";
 import { section } from "../../inventory/sections";
-import { sortedEntries } from "../../inventory/sorted-entries";
+import { sorted, sortedEntries, sortedMapping } from "../../inventory/sorted-entries";
 
-export interface Storage {
-  /** Ceph release, "20.2.6". */
-  readonly version: string;
-  /** Copies of every object. */
-  readonly replicas: number;
-  /** Host of the third monitor beside two storage hosts; false: none. @default absent: Croft chooses */
-  readonly tiebreaker?: string | false;
-  /** The one CephFS, mounted on every cluster node at `mountPoint`. */
-  readonly filesystem: Filesystem;
-  /** @default absent: the pods of a lost node wait until it is declared offline */
-  readonly failover?: { readonly afterSeconds: number };
-  /** S3-compatible object storage. @default absent: none */
-  readonly objects?: Objects;
-  /** In name order. @default absent: none */
-  readonly virtualDisks?: readonly VirtualDisk[];
-  /**
-   * What may be destroyed, sorted. The site's name allows `pulumi destroy` to erase all of Ceph; a disk's id allows
-   * wiping that disk when it is removed, and so does the name of a virtual disk. @default nothing
-   */
-  readonly erase: readonly string[];
-}
-
-export interface Filesystem {
-  readonly name: string;
-  readonly mountPoint: string;
-  /**
-   * Directories created on it, by path relative to its root, parents before children. `owner` is a numeric user
-   * id, the same on every node and in every pod.
-   */
-  readonly directories: Readonly<Record<string, { readonly owner: number }>>;
-  /** Names of the roaming peers that may mount it, each with a key of its own; sorted. */
-  readonly peers: readonly string[];
-}
-
-export interface Objects {
-  /** Names of the users, each with keys of its own; sorted. */
-  readonly users: readonly string[];
-}
-
+export type Storage = NonNullable<ReturnType<typeof storageSection.facts>>;
+export type Filesystem = Storage["filesystem"];
 /** An RBD image, which one host at a time mounts. */
-export interface VirtualDisk {
-  readonly name: string;
-  readonly sizeGiB: number;
-  readonly host: string;
-  readonly mountPoint: string;
-}
+export type VirtualDisk = NonNullable<Storage["virtualDisks"]>[number];
 
 export const defaults = {
   /** Two copies can be lost without losing data. Also Ceph's default. */
@@ -129,9 +87,8 @@ const schema = z
       .int()
       .min(1)
       .max(7)
-      .optional()
-      .describe("Number of replicas of every object, each on a different host.")
-      .meta({ default: defaults.replicas }),
+      .default(defaults.replicas)
+      .describe("Number of replicas of every object, each on a different host."),
     tiebreaker: z
       .union([dnsLabel, z.literal(false)], {
         error: "is neither a host's name nor false; write one of these, or remove it",
@@ -145,9 +102,8 @@ const schema = z
     filesystem: z
       .strictObject({
         name: filesystemName
-          .optional()
-          .describe("Name of the CephFS. Must begin with a letter.")
-          .meta({ default: defaults.filesystem }),
+          .default(defaults.filesystem)
+          .describe("Name of the CephFS. Must begin with a letter."),
         mountPoint: mountPoint
           .describe(
             "Mount point on every cluster node. Path segments may contain letters, digits and . _ - only. It must not be " +
@@ -156,7 +112,8 @@ const schema = z
           .meta({ examples: ["/srv/home"] }),
         directories: z
           .record(z.string(), directory)
-          .optional()
+          .overwrite(sortedMapping)
+          .default({})
           .describe(
             "Directories to create, by path relative to the filesystem's root. Removing an entry does not delete the " +
               "directory.",
@@ -164,7 +121,8 @@ const schema = z
           .meta({ examples: [{ visits: { owner: 65532 } }] }),
         peers: z
           .array(z.string())
-          .optional()
+          .overwrite(sorted)
+          .default([])
           .describe(
             "Names of the `peers` that may mount the filesystem over the mesh. Each gets its own key, which is in the " +
               "stack outputs.",
@@ -180,9 +138,8 @@ const schema = z
           .int()
           .min(60)
           .max(300)
-          .optional()
-          .describe("How long a node may be silent before it is fenced.")
-          .meta({ default: defaults.failoverSeconds }),
+          .default(defaults.failoverSeconds)
+          .describe("How long a node may be silent before it is fenced."),
       })
       .optional()
       .describe(
@@ -193,6 +150,7 @@ const schema = z
       .strictObject({
         users: z
           .array(dnsLabel)
+          .overwrite(sorted)
           .describe(
             "Names of the S3 users. Each gets an access key and a secret key, which are in the stack outputs, and sees " +
               "only its own buckets. Removing a user revokes its keys but does not delete its buckets.",
@@ -214,7 +172,8 @@ const schema = z
       .meta({ examples: [{ vault: { size: "100Gi", host: "nas", mountPoint: "/srv/vault" } }] }),
     erase: z
       .array(z.string())
-      .optional()
+      .overwrite(sorted)
+      .default([])
       .describe(
         "Data that Croft may destroy. The site's name lets `pulumi destroy` erase all of Ceph. A disk's path or a " +
           "virtual disk's name lets that disk be wiped when it is removed. An entry takes effect after the next `pulumi " +
@@ -226,30 +185,19 @@ const schema = z
     "Ceph, on the hosts with the role `storage`. It runs outside Kubernetes and does not depend on it.",
   );
 
-export const storageSection = section(
-  schema.optional(),
-  (storage): Storage | undefined =>
-    storage && {
-      version: storage.version,
-      replicas: storage.replicas ?? defaults.replicas,
-      ...(storage.tiebreaker !== undefined && { tiebreaker: storage.tiebreaker }),
-      filesystem: {
-        name: storage.filesystem.name ?? defaults.filesystem,
-        mountPoint: storage.filesystem.mountPoint,
-        directories: Object.fromEntries(sortedEntries(storage.filesystem.directories)),
-        peers: [...(storage.filesystem.peers ?? [])].sort(),
-      },
-      ...(storage.failover && {
-        failover: { afterSeconds: storage.failover.afterSeconds ?? defaults.failoverSeconds },
-      }),
-      ...(storage.objects && { objects: { users: [...storage.objects.users].sort() } }),
-      ...(storage.virtualDisks && {
-        virtualDisks: sortedEntries(storage.virtualDisks).map(([name, { size, ...place }]) => ({
-          name,
-          sizeGiB: parseInt(size) * (size.endsWith("Ti") ? 1024 : 1),
-          ...place,
-        })),
-      }),
-      erase: [...(storage.erase ?? [])].sort(),
-    },
-);
+export const storageSection = section("storage", schema.optional(), (storage) => {
+  if (storage === undefined) return undefined;
+  const { virtualDisks, erase, ...others } = storage;
+  const disks = sortedEntries(virtualDisks).map(([name, { size, ...place }]) => ({
+    name,
+    sizeGiB: parseInt(size) * (size.endsWith("Ti") ? 1024 : 1),
+    ...place,
+  }));
+  return { ...others, ...(virtualDisks && { virtualDisks: disks }), erase };
+});
+
+declare module "#inventory/sections" {
+  interface Sections {
+    storage: typeof storageSection;
+  }
+}

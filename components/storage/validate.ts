@@ -1,4 +1,4 @@
-import { type LayerValidation, type Listener, tcp } from "../../inventory/validate/contract";
+import { type Listener, tcp } from "../../inventory/validate/contract";
 import { rolesAdvice, roleWithoutSection } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
@@ -12,7 +12,10 @@ import { virtualDiskFindings } from "./validate-virtual-disks";
 import { defaults, exampleVersion } from "./schema";
 
 /** @see Ceph, "Network Configuration Reference" */
-function storageListeners({ inventory, hosts }: Draft, { name, roles }: DraftHost): Listener[] {
+export function storageListeners(
+  { inventory, hosts }: Draft,
+  { name, roles }: DraftHost,
+): Listener[] {
   const stores = roles.includes("storage");
   const objects = inventory.storage?.objects !== undefined;
   return [
@@ -25,7 +28,7 @@ function storageListeners({ inventory, hosts }: Draft, { name, roles }: DraftHos
   ];
 }
 
-function storageFindings(draft: Draft): Finding[] {
+export function storageFindings(draft: Draft): Finding[] {
   return [
     ...roleWithoutSection(draft, ["storage"], "storage", sectionAdvice(draft)),
     ...diskFindings(draft),
@@ -154,8 +157,3 @@ function userFindings({ inventory, isRefused }: Draft): Finding[] {
     return [{ path: [...path, index], reason: `${name} is listed twice; remove one` }];
   });
 }
-
-export const storageValidation: LayerValidation = {
-  findings: storageFindings,
-  listeners: storageListeners,
-};

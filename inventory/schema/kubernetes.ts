@@ -2,6 +2,10 @@ import { z } from "zod";
 import { quoted, shown } from "../one-line";
 import { text } from "./texts";
 
+/** The examples in messages and in the reference. */
+export const exampleVersion = "v1.36.8";
+export const exampleContainerd = "2.3.9";
+
 /** Syntax of Kubernetes labels and taints (the manual's "Labels and Selectors", "Taints and Tolerations"). */
 const namePart = /^[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
 const prefixPart = /^(?=.{1,253}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/;

@@ -1,9 +1,21 @@
 import type { Draft, DraftHost } from "../draft";
 import type { Finding, Path } from "../fault";
+import type { Parsed } from "../parse";
+import type { Section } from "../sections";
+import type { Site } from "../site";
+import type { Source } from "../source";
 import type { Written } from "./scalars";
 
-/** A layer's part in validating the inventory. All of it is pure. */
-export interface LayerValidation {
+/** A layer's part in reading the inventory. All of it is pure. */
+export interface InventoryLayer {
+  readonly section?: Section;
+  /**
+   * Writes out what its fields stand for, before the inventory is validated.
+   * @param textAt reads a file of the project; undefined if it cannot
+   */
+  readonly expand?: (written: Source, textAt: (path: string) => string | undefined) => Parsed;
+  /** Adds to its section what follows from the other sections. */
+  readonly complete?: (site: Site) => Site;
   /** Faults that only show when values are compared. */
   readonly findings?: (draft: Draft, context: ValidationContext) => Finding[];
   /** Networks that the layer reserves. */
@@ -23,7 +35,7 @@ export interface ValidationContext {
   readonly chartAt: (path: string) => ChartPlace;
   readonly written: readonly Written[];
   /** The validation of every layer. */
-  readonly layers: readonly LayerValidation[];
+  readonly layers: readonly InventoryLayer[];
 }
 
 export interface OwnNetwork {

@@ -11,7 +11,7 @@ import {
   parseNetwork,
   specialRange,
 } from "../network";
-import type { LayerValidation } from "./contract";
+import type { InventoryLayer } from "./contract";
 
 interface Named {
   readonly path: Path;
@@ -26,7 +26,7 @@ interface Named {
  * The mesh, pod and service networks are separate from each other and from the local
  * network, of one address family, and large enough.
  */
-export function networkFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+export function networkFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const named = namedNetworks(draft, layers);
   const networks = validNetworks(draft, layers);
   return [
@@ -40,14 +40,14 @@ export function networkFindings(draft: Draft, layers: readonly LayerValidation[]
 }
 
 /** The networks that a site may use. Further faults of the others would only follow from that one. */
-function validNetworks(draft: Draft, layers: readonly LayerValidation[]): Named[] {
+function validNetworks(draft: Draft, layers: readonly InventoryLayer[]): Named[] {
   return namedNetworks(draft, layers).filter(({ network }) => isOwn(network));
 }
 
 /** Which network contains an address: the mesh, pod or service network. */
 export function networkAround(
   draft: Draft,
-  layers: readonly LayerValidation[],
+  layers: readonly InventoryLayer[],
   text: string,
 ): Named | undefined {
   const address = parseAddress(text);
@@ -75,7 +75,7 @@ function foreign(networks: readonly Named[]): Finding[] {
     }));
 }
 
-function namedNetworks(draft: Draft, layers: readonly LayerValidation[]): Named[] {
+function namedNetworks(draft: Draft, layers: readonly InventoryLayer[]): Named[] {
   const own = layers.flatMap((layer) => layer.networks?.(draft) ?? []);
   return own.flatMap(({ path, label, written, usual = "" }) => {
     const network = draft.isRefused(path) ? undefined : parseNetwork(written ?? usual);

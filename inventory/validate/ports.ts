@@ -1,13 +1,12 @@
-import { defaults as mesh } from "../../components/mesh/schema";
 import { defaults } from "../defaults";
 import type { Draft, DraftHost } from "../draft";
 import type { Finding, Path } from "../fault";
 import type { Host } from "../site";
 import { positionKey } from "../source";
-import { type LayerValidation, type Listener, tcp } from "./contract";
+import { type InventoryLayer, type Listener, tcp } from "./contract";
 
 /** If two daemons use one port, the second does not start. If that is sshd, nobody can log in any more. */
-export function portFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+export function portFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const all = [...sshFindings(draft, layers), ...carrierFindings(draft, layers)];
   // A port set in a class or for the mesh is one mistake, however many hosts it affects.
   return [
@@ -15,7 +14,7 @@ export function portFindings(draft: Draft, layers: readonly LayerValidation[]): 
   ];
 }
 
-function sshFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+function sshFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const { hosts, inventory } = draft;
   // If tinc's port is the default, SSH's is the one that was chosen, so that one is reported.
   const tinc = inventory.mesh?.tincPort === undefined ? carriers(draft) : [];
@@ -46,7 +45,7 @@ export function isClosedToCeph({ port, behind, jump, ssh }: DraftHost | Host): b
   return port !== defaults.sshPort && !forwarded;
 }
 
-function carrierFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+function carrierFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const { hosts, inventory } = draft;
   const field = { WireGuard: "port", tinc: "tincPort" } as const;
   return carriers(draft).flatMap(({ who, port, protocol }): Finding[] => {
@@ -68,7 +67,7 @@ function carrierFindings(draft: Draft, layers: readonly LayerValidation[]): Find
 
 /** Ports that the mesh itself listens on. */
 function carriers({ inventory }: Draft): Listener[] {
-  const { kind, port = mesh.port, tincPort = mesh.tincPort } = inventory.mesh ?? {};
+  const { kind, port = defaults.meshPort, tincPort = defaults.tincPort } = inventory.mesh ?? {};
   const wireguard: Listener[] = [{ port, protocol: "udp", who: "WireGuard" }];
   const tinc = (["tcp", "udp"] as const).map((protocol) => ({
     port: tincPort,
@@ -84,7 +83,7 @@ function carriers({ inventory }: Draft): Listener[] {
 /** Every port that a host listens on: those of SSH, of the mesh and of these layers. */
 export function allListeners(
   draft: Draft,
-  layers: readonly LayerValidation[],
+  layers: readonly InventoryLayer[],
   host: DraftHost,
 ): Listener[] {
   // Behind a router's forwarded port, sshd has its default one.
@@ -94,6 +93,6 @@ export function allListeners(
 }
 
 /** Other ports that a host listens on. */
-function listeners(draft: Draft, layers: readonly LayerValidation[], host: DraftHost): Listener[] {
+function listeners(draft: Draft, layers: readonly InventoryLayer[], host: DraftHost): Listener[] {
   return layers.flatMap((layer) => layer.listeners?.(draft, host) ?? []);
 }

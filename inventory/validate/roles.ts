@@ -1,7 +1,7 @@
-import { exampleContainerd, exampleVersion } from "../../components/kubernetes/schema";
 import type { Draft, DraftHost } from "../draft";
 import { type Finding, pathText } from "../fault";
 import type { Inventory } from "../schema/inventory";
+import { exampleContainerd, exampleVersion } from "../schema/kubernetes";
 import { isNode, type Role } from "../site";
 import { ownValue } from "../source";
 

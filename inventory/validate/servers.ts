@@ -2,16 +2,16 @@ import type { Draft } from "../draft";
 import type { Finding } from "../fault";
 import { canonical, isLoopback, specialRangeOf } from "../network";
 import { hostOf } from "../schema/texts";
-import type { LayerValidation } from "./contract";
+import type { InventoryLayer } from "./contract";
 import { networkAround } from "./networks";
 import { nowhereReason } from "./places";
 
 /** Servers that all hosts use must be reachable by all of them. */
-export function serverFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+export function serverFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   return [...mirrorFindings(draft, layers), ...timeServerFindings(draft, layers)];
 }
 
-function mirrorFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+function mirrorFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const { mirror } = draft.inventory.artifacts ?? {};
   return (["http", "registry"] as const).flatMap((field): Finding[] => {
     const reason = mirrorReason(hostOf(mirror?.[field] ?? ""), draft, layers);
@@ -22,7 +22,7 @@ function mirrorFindings(draft: Draft, layers: readonly LayerValidation[]): Findi
 function mirrorReason(
   place: string,
   draft: Draft,
-  layers: readonly LayerValidation[],
+  layers: readonly InventoryLayer[],
 ): string | undefined {
   const { hosts } = draft;
   const instead = "write the mirror's address on the local network";
@@ -36,7 +36,7 @@ function mirrorReason(
     : `${place} is in ${around.label} ${around.text}, which does not exist yet when hosts download; ${instead}`;
 }
 
-function timeServerFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+function timeServerFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   return (draft.inventory.timeServers ?? []).flatMap((server, index): Finding[] => {
     const reason = server === undefined ? undefined : timeServerReason(server, draft, layers);
     return reason === undefined ? [] : [{ path: ["timeServers", index], reason }];
@@ -46,7 +46,7 @@ function timeServerFindings(draft: Draft, layers: readonly LayerValidation[]): F
 function timeServerReason(
   server: string,
   draft: Draft,
-  layers: readonly LayerValidation[],
+  layers: readonly InventoryLayer[],
 ): string | undefined {
   const place = canonical(server);
   const host = draft.hosts.find(({ name, address = "", mesh = "" }) =>

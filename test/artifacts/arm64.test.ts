@@ -1,6 +1,6 @@
 /** Not proved here: that upstream publishes these. `croft lock` fails for a file that it lacks, and records each image's architectures. */
 import { expect, test } from "vitest";
-import { lockFaults } from "../../components/site/validate-lock";
+import { lockFaults } from "../../components/site/prerequisites";
 import { everyArtifact } from "../support/artifacts";
 import { siteOf, stackDocument } from "../support/stacks";
 

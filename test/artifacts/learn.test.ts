@@ -121,6 +121,7 @@ test("etcd, CoreDNS and pause have the tags that kubeadm of the stated minor ver
     containerd: "2.3.8",
     podNetwork: "",
     serviceNetwork: "",
+    kubeletConfig: {},
     corefile: "",
   };
   expect(versionsOf({ kubernetes })).toMatchObject({

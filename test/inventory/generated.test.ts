@@ -1,12 +1,13 @@
 import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, test } from "vitest";
+import { layers } from "../../components/layers";
 import { renderDeclarations } from "../../inventory/declarations";
 import { inventoryJsonSchema, renderJsonSchema } from "../../inventory/json-schema";
 import { renderReference } from "../../inventory/reference";
 
 const root = resolve(__dirname, "../..");
-const schema = inventoryJsonSchema();
+const schema = inventoryJsonSchema(layers);
 
 test("stacks/schema.json is what `npm run docs` writes", () => {
   expect(readFileSync(join(root, "stacks", "schema.json"), "utf8")).toBe(renderJsonSchema(schema));
@@ -14,7 +15,7 @@ test("stacks/schema.json is what `npm run docs` writes", () => {
 
 test("types/inventory.d.ts is what `npm run docs` writes", async () => {
   expect(readFileSync(join(root, "types", "inventory.d.ts"), "utf8")).toBe(
-    await renderDeclarations(),
+    await renderDeclarations(layers),
   );
 });
 

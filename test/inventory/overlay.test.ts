@@ -115,7 +115,7 @@ test("faults name the file that has the value, and the inventory's come first", 
     ),
   ).toEqual([
     "site.yaml:54:3 storage.replicas: 4 copies need 4 hosts with the role storage, but there are 3; add such hosts with `disks`, or write `replicas: 3`",
-    "overlay.yaml:3:5 hosts.den.address: 192.168.1.300 is neither an IP address nor a host name; write one like 192.168.1.12 or nas.lan",
+    "overlay.yaml:3:5 hosts.den.address: 192.168.1.300 is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
     "overlay.yaml:4:5 hosts.den.prot: is unknown; did you mean port?",
   ]);
 });

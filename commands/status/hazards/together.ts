@@ -1,5 +1,5 @@
 /** What is healthy by itself and wrong together with something else. */
-import { namesOf } from "#components/site/health/index";
+import { namesOf } from "#components/common/health-topic";
 import type { Role } from "#inventory/site";
 import { rows, words } from "#provider/text";
 import { DAY_MILLISECONDS, dayOf, type Hazard, type Seen } from "./hazard";

@@ -2,12 +2,8 @@ import { z } from "zod";
 import { dnsLabel } from "#inventory/schema/texts";
 import { section } from "#inventory/sections";
 
-export interface BuildSettings {
-  /** Names of workers, at most one for each architecture. */
-  readonly hosts: readonly string[];
-}
-
 export const buildsSection = section(
+  "builds",
   z
     .strictObject({
       hosts: z
@@ -22,5 +18,10 @@ export const buildsSection = section(
     .describe(
       "Where the images of containers with `build` are [built](builds.md). They do not need this section.",
     ),
-  (builds): BuildSettings | undefined => builds,
 );
+
+declare module "#inventory/sections" {
+  interface Sections {
+    builds: typeof buildsSection;
+  }
+}

@@ -1,7 +1,7 @@
 import type { Draft, DraftHost } from "#inventory/draft";
 import type { Finding } from "#inventory/fault";
 import { didYouMean } from "#inventory/suggest";
-import { type LayerValidation, type Listener, tcp } from "#inventory/validate/contract";
+import { type Listener, tcp } from "#inventory/validate/contract";
 import { type DraftContainer, draftContainers, found } from "../../releases/validate/drafts";
 import { mentionsIn } from "../../releases/secrets/secrets";
 import { registryPort } from "./live/places";
@@ -54,15 +54,12 @@ function hostFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
 }
 
 /** On every worker, since any of them may become the builder. */
-function listeners(draft: Draft, { roles }: DraftHost): Listener[] {
+export function buildsListeners(draft: Draft, { roles }: DraftHost): Listener[] {
   const builds = draftContainers(draft).some(({ config }) => config.build !== undefined);
   return builds && roles.includes("worker") ? tcp("the registry of builds", registryPort) : [];
 }
 
-export const buildsValidation: LayerValidation = {
-  findings: (draft) => [
-    ...draftContainers(draft).flatMap(containerFindings),
-    ...hostFindings(draft),
-  ],
-  listeners,
-};
+export const buildsFindings = (draft: Draft): Finding[] => [
+  ...draftContainers(draft).flatMap(containerFindings),
+  ...hostFindings(draft),
+];

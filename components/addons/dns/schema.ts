@@ -3,13 +3,6 @@ import { canonical } from "#inventory/network";
 import { ipAddress } from "#inventory/schema/texts";
 import { section } from "#inventory/sections";
 
-export interface Dns {
-  /** Names of the hosts that run a DNS server. @default absent: two at home, balancers first */
-  readonly hosts?: readonly string[];
-  /** Addresses of the upstream servers, which resolve all other names. @default [] the router */
-  readonly upstream: readonly string[];
-}
-
 const schema = z
   .strictObject({
     hosts: z
@@ -37,10 +30,13 @@ const schema = z
   );
 
 export const dnsSection = section(
+  "dns",
   schema.optional(),
-  (dns): Dns | undefined =>
-    dns && {
-      ...(dns.hosts && { hosts: dns.hosts }),
-      upstream: (dns.upstream ?? []).map(canonical),
-    },
+  (dns) => dns && { ...dns, upstream: (dns.upstream ?? []).map(canonical) },
 );
+
+declare module "#inventory/sections" {
+  interface Sections {
+    dns: typeof dnsSection;
+  }
+}

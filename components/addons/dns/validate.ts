@@ -1,4 +1,4 @@
-import type { LayerValidation, Listener } from "#inventory/validate/contract";
+import type { Listener } from "#inventory/validate/contract";
 import type { Draft, DraftHost } from "#inventory/draft";
 import { type Finding, type Path, pathText } from "#inventory/fault";
 import { canonical, parseAddress, specialRangeOf } from "#inventory/network";
@@ -24,7 +24,7 @@ function domainsOf({ inventory: { site, domain, dns, web }, isRefused }: Draft) 
   return { own: own?.toLowerCase(), pages: web?.domain?.toLowerCase() };
 }
 
-function listeners(draft: Draft, host: DraftHost): Listener[] {
+export function dnsListeners(draft: Draft, host: DraftHost): Listener[] {
   if (!serversOf(draft).some(({ name }) => name === host.name)) return [];
   const peers = Object.values(draft.inventory.peers ?? {});
   return [53, ...(peers.some((peer) => peer?.behind === undefined) ? [peersPort] : [])].flatMap(
@@ -142,11 +142,9 @@ function nameClashFindings(draft: Draft): Finding[] {
   ];
 }
 
-function findings(draft: Draft): Finding[] {
+export function dnsFindings(draft: Draft): Finding[] {
   const validators = [chosenFindings, addressFindings, upstreamFindings, podFindings];
   return [nameClashFindings, ...(draft.inventory.dns ? validators : [])].flatMap((validate) =>
     validate(draft),
   );
 }
-
-export const dnsValidation: LayerValidation = { findings, listeners };

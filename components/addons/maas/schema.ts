@@ -3,23 +3,14 @@ import { quoted } from "#inventory/one-line";
 import { roles } from "#inventory/schema/host";
 import { httpUrl, text, oneOf } from "#inventory/schema/texts";
 import { section } from "#inventory/sections";
+import { sorted } from "#inventory/sorted-entries";
 
-export interface Maas {
-  /** "http://192.168.1.2:5240/MAAS", without a trailing slash. */
-  readonly url: string;
-  /** Name of the Ubuntu release to deploy: "noble". */
-  readonly ubuntu: string;
-  /** Host roles, by MaaS tag. */
-  readonly roles: Readonly<Record<string, readonly (typeof roles)[number][]>>;
-  /** Hosts that may be released, by name; the site's name stands for all. */
-  readonly erase: readonly string[];
-}
-
-export const defaults = { ubuntu: "noble" } as const;
+export type Maas = z.output<typeof schema>;
 
 const schema = z
   .strictObject({
     url: httpUrl("http://192.168.1.2:5240/MAAS", { path: true })
+      .overwrite((url) => url.replace(/\/+$/, ""))
       .describe("Base URL of MaaS, as in the address of its web UI.")
       .meta({ examples: ["http://192.168.1.2:5240/MAAS"] }),
     ubuntu: text((value) =>
@@ -27,17 +18,17 @@ const schema = z
         ? undefined
         : `${quoted(value)} is not the name of a release; write one like noble`,
     )
-      .optional()
-      .describe("Ubuntu release to deploy, by the first word of its code name.")
-      .meta({ default: defaults.ubuntu }),
+      .default("noble")
+      .describe("Ubuntu release to deploy, by the first word of its code name."),
     roles: z
       .record(z.string(), z.array(oneOf(roles)))
-      .optional()
+      .default({})
       .describe("Host roles by MaaS tag. A machine gets the roles of all its tags.")
       .meta({ examples: [{ "k8s-master": ["control-plane"], "k8s-node": ["worker"] }] }),
     erase: z
       .array(z.string())
-      .optional()
+      .overwrite(sorted)
+      .default([])
       .describe(
         "Names of the hosts that may be released in MaaS, which erases them. The site's name allows this for all hosts.",
       )
@@ -47,13 +38,10 @@ const schema = z
     "Canonical's MaaS, which installs Ubuntu on the hosts that are enlisted in it ([maas.md](maas.md)).",
   );
 
-export const maasSection = section(
-  schema.optional(),
-  (maas): Maas | undefined =>
-    maas && {
-      url: maas.url.replace(/\/+$/, ""),
-      ubuntu: maas.ubuntu ?? defaults.ubuntu,
-      roles: maas.roles ?? {},
-      erase: [...(maas.erase ?? [])].sort(),
-    },
-);
+export const maasSection = section("maas", schema.optional());
+
+declare module "#inventory/sections" {
+  interface Sections {
+    maas: typeof maasSection;
+  }
+}

@@ -1,11 +1,10 @@
-import type { LayerValidation } from "#inventory/validate/contract";
 import type { Draft } from "#inventory/draft";
 import type { Finding } from "#inventory/fault";
 import { shown } from "#inventory/one-line";
 import { didYouMean } from "#inventory/suggest";
 
 /** An entry that matches nothing would make people believe that it allows something. */
-function maasFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
+export function maasFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   const known = [...hosts.map(({ name }) => name), ...(inventory.site ? [inventory.site] : [])];
   return (inventory.maas?.erase ?? []).flatMap((entry, index) => {
     if (entry === undefined || known.includes(entry) || inventory.site === undefined) return [];
@@ -14,5 +13,3 @@ function maasFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
     return [{ path: ["maas", "erase", index], reason }];
   });
 }
-
-export const maasValidation: LayerValidation = { findings: maasFindings };

@@ -1,40 +1,13 @@
 import { z } from "zod";
 import { shown } from "#inventory/one-line";
 import { addressOrName, httpUrl, text } from "#inventory/schema/texts";
+import { sortedMapping } from "#inventory/sorted-entries";
 
-/** Where alerts are sent. Without any receiver, they only show in Prometheus and Alertmanager. */
-export interface Receivers {
-  /** A URL, or "secret" if a secret of the stack has it. */
-  readonly webhook?: string;
-  readonly mail?: Mail;
-  readonly telegram?: { readonly chat: number; readonly api: string };
-  /** Its URL is always a secret. */
-  readonly discord?: true;
-  /** Gets a request every minute. A URL, or "secret" if a secret of the stack has it. */
-  readonly heartbeat?: string;
-}
-
-export interface Mail {
-  readonly to: readonly string[];
-  readonly from: string;
-  /** "smtp.example.org:587" */
-  readonly server: string;
-  readonly tls: boolean;
-  /** @default absent: the server needs no login */
-  readonly username?: string;
-}
+export type Receivers = z.output<typeof alertsSchema>;
+export type Mail = z.output<typeof mail>;
 
 /** An alerting rule of Prometheus. */
-export interface Alert {
-  /** Query that returns something when all is not well. */
-  readonly expr: string;
-  /** How long it has to do so. */
-  readonly for: string;
-  /** What is wrong. */
-  readonly summary: string;
-  /** What to do. */
-  readonly description: string;
-}
+export type Alert = z.output<typeof rule>;
 
 /** Stands for a URL that is a secret of the stack. */
 export const secretUrl = "secret";
@@ -49,12 +22,12 @@ export const receiverSettings = {
   telegram: "alertTelegramToken",
   discord: "alertDiscordUrl",
   heartbeat: "alertHeartbeatUrl",
-} as const satisfies Record<keyof Receivers, string>;
+} as const;
 
 /** The example in messages and in the reference. */
 export const exampleWebhook = "https://ntfy.example.org/home?template=alertmanager";
 const exampleHeartbeat = "https://healthchecks.example.org/ping/home";
-const defaults = { telegramApi: "https://api.telegram.org", ruleFor: "5m" };
+const telegramApi = "https://api.telegram.org";
 
 const url = (example: string) =>
   text((value) => {
@@ -96,6 +69,12 @@ const mail = z
         "Host and port of the SMTP server. Port 465 uses TLS from the start, and others use STARTTLS.",
       )
       .meta({ examples: ["smtp.example.org:587"] }),
+    tls: z
+      .boolean()
+      .default(true)
+      .describe(
+        "Whether to require TLS. Turn it off only for a relay at home that needs no login.",
+      ),
     username: z
       .string()
       .optional()
@@ -103,11 +82,6 @@ const mail = z
         `The login, if the server needs one. Its password is the stack secret \`${receiverSettings.mail}\`.`,
       )
       .meta({ examples: ["home@example.org"] }),
-    tls: z
-      .boolean()
-      .optional()
-      .describe("Whether to require TLS. Turn it off only for a relay at home that needs no login.")
-      .meta({ default: true }),
   })
   .describe("Sends alerts by mail.");
 
@@ -117,10 +91,10 @@ const telegram = z
       .int()
       .describe("Numeric ID of the chat. That of a group is negative.")
       .meta({ examples: [123456789] }),
-    api: httpUrl(defaults.telegramApi, { path: true })
-      .optional()
-      .describe("URL of the Bot API, for a server of your own.")
-      .meta({ default: defaults.telegramApi }),
+    api: httpUrl(telegramApi, { path: true })
+      .overwrite((url) => url.replace(/\/+$/, ""))
+      .default(telegramApi)
+      .describe("URL of the Bot API, for a server of your own."),
   })
   .describe(
     `Sends alerts through a Telegram bot, whose token is the stack secret \`${receiverSettings.telegram}\`.`,
@@ -157,35 +131,6 @@ export const alertsSchema = z
     "Receivers of alerts; each gets all of them. Without this section, alerts are only visible in Prometheus and Alertmanager.",
   );
 
-export function receiversOf({
-  webhook,
-  mail,
-  telegram,
-  discord,
-  heartbeat,
-}: z.infer<typeof alertsSchema> = {}): Receivers {
-  return {
-    ...(webhook && { webhook }),
-    ...(mail && {
-      mail: {
-        to: mail.to,
-        from: mail.from,
-        server: mail.server,
-        tls: mail.tls ?? true,
-        ...(mail.username && { username: mail.username }),
-      },
-    }),
-    ...(telegram && {
-      telegram: {
-        chat: telegram.chat,
-        api: (telegram.api ?? defaults.telegramApi).replace(/\/+$/, ""),
-      },
-    }),
-    ...(discord && { discord }),
-    ...(heartbeat && { heartbeat }),
-  };
-}
-
 const rule = z
   .strictObject({
     expr: z
@@ -197,9 +142,8 @@ const rule = z
         ? undefined
         : `${shown(value)} is not a duration; write one like 30s, 10m, 2h or 1d`,
     )
-      .optional()
-      .describe("How long the query has to return a series before the alert fires.")
-      .meta({ default: defaults.ruleFor }),
+      .default("5m")
+      .describe("How long the query has to return a series before the alert fires."),
     summary: z
       .string()
       .describe(
@@ -208,7 +152,7 @@ const rule = z
       .meta({ examples: ["The queue is long"] }),
     description: z
       .string()
-      .optional()
+      .default("")
       .describe("What to do about it, also as a template.")
       .meta({ examples: ["Restart the worker."] }),
   })
@@ -216,11 +160,8 @@ const rule = z
 
 export const rulesSchema = z
   .record(z.string(), rule)
+  .overwrite(sortedMapping)
   .describe("Your own alerting rules, by the name of the alert.")
   .meta({
     examples: [{ QueueLong: { expr: "queue_length > 100", summary: "The queue is long" } }],
   });
-
-export function alertOf({ expr, summary, description = "", ...rest }: z.infer<typeof rule>): Alert {
-  return { expr, for: rest.for ?? defaults.ruleFor, summary, description };
-}

@@ -1,7 +1,6 @@
 /** What commands use of this layer. */
 export {
   alertsSchema,
-  exampleWebhook,
   heartbeatAlert,
   type Receivers,
   receiverSettings,
@@ -17,3 +16,4 @@ export {
   secretKindOf,
   secretReceivers,
 } from "./receivers";
+export { receiverNotes } from "./health";

@@ -2,6 +2,7 @@ import { apiPort } from "#inventory/api-port";
 import { type Host, isNode, type Power, type Site, webEntryHosts, withRole } from "#inventory/site";
 import { bracketed } from "#provider/text";
 import { inMesh, ports } from "../../common/metrics-ports";
+import type { Secrets } from "../../common/secrets";
 import { exposedPorts, entryHostsOf } from "../ports/exposed-ports";
 import type { ComponentFault } from "../../common/refuse";
 import { planStorage } from "../../storage/plan";
@@ -118,21 +119,17 @@ function httpProbes(
 /** The name of the stack secret with the password of Grafana's user "admin". */
 export const grafanaPasswordSetting = "grafanaPassword";
 
-/** @param known whether the stack's configuration has a password */
-export function grafanaFaults({ monitoring }: Site, known: boolean): ComponentFault[] {
-  if (!monitoring?.grafana || known) return [];
+export function grafanaFaults({ monitoring }: Site, secrets: Secrets): ComponentFault[] {
+  if (!monitoring?.grafana || secrets.get(grafanaPasswordSetting)) return [];
   const reason =
     'there is no password for its user "admin"; run `npx croft secret set grafanaPassword`';
   return [{ path: "monitoring.grafana", reason }];
 }
 
-/** One for each receiver whose secret the stack lacks. @param isSet whether the stack's configuration has a setting */
-export function receiverFaults(
-  { monitoring }: Site,
-  isSet: (setting: string) => boolean,
-): ComponentFault[] {
+/** One for each receiver whose secret the stack lacks. */
+export function receiverFaults({ monitoring }: Site, secrets: Secrets): ComponentFault[] {
   return secretReceivers(monitoring ?? {})
-    .filter((name) => !isSet(receiverSettings[name]))
+    .filter((name) => !secrets.get(receiverSettings[name]))
     .map((name) => ({
       path: `monitoring.alerts.${name}`,
       reason: `has no ${secretKindOf(name)} in the stack's configuration; run "npx croft secret set ${receiverSettings[name]}"`,

@@ -12,7 +12,7 @@ export type ReceiverName = keyof Receivers;
 
 /** The receivers that a site has. */
 export function receiverNames(receivers: Receivers): ReceiverName[] {
-  return (Object.keys(receiverSettings) as ReceiverName[]).filter((name) => name in receivers);
+  return (Object.keys(receiverSettings) as ReceiverName[]).filter((name) => receivers[name]);
 }
 
 const withSecretUrl = (receivers: Receivers): ReceiverName[] =>
@@ -31,7 +31,7 @@ export function proxiedReceivers(receivers: Receivers): ReceiverName[] {
 
 /** Those that need a secret of the stack. */
 export function secretReceivers(receivers: Receivers): ReceiverName[] {
-  const mail = receivers.mail?.username === undefined ? [] : (["mail"] as const);
+  const mail = receivers.mail?.username ? (["mail"] as const) : [];
   return [...mail, ...withSecretUrl(receivers)];
 }
 

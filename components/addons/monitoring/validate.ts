@@ -2,18 +2,18 @@ import type { Draft, DraftHost } from "#inventory/draft";
 import type { Finding } from "#inventory/fault";
 import { isNode } from "#inventory/site";
 import { didYouMean } from "#inventory/suggest";
-import { type LayerValidation, type Listener, tcp } from "#inventory/validate/contract";
+import { type Listener, tcp } from "#inventory/validate/contract";
 import { rolesAdvice } from "#inventory/validate/roles";
 import { ports } from "../../common/metrics-ports";
 import { draftContainers, endsBecause, found } from "../../releases/validate/drafts";
 import { exampleWebhook, heartbeatAlert, secretUrl } from "./alerts-schema";
 
-function monitoringListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+export function monitoringListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const runsGrafana = inventory.monitoring?.grafana === true && roles.includes("monitoring");
   return runsGrafana ? tcp("Grafana", ports.grafana) : [];
 }
 
-function monitoringFindings(draft: Draft): Finding[] {
+export function monitoringFindings(draft: Draft): Finding[] {
   return [
     ...roleFindings(draft),
     ...meterFindings(draft),
@@ -125,8 +125,3 @@ function webhookWarnings({ inventory }: Draft): Finding[] {
       warning: true,
     }));
 }
-
-export const monitoringValidation: LayerValidation = {
-  findings: monitoringFindings,
-  listeners: monitoringListeners,
-};

@@ -1,7 +1,6 @@
 import type { Draft } from "#inventory/draft";
 import type { Finding, Path } from "#inventory/fault";
 import { didYouMean } from "#inventory/suggest";
-import type { LayerValidation } from "#inventory/validate/contract";
 import { hostNetwork } from "../../releases/containers/containers";
 import { draftContainers, type DraftRelease, found } from "../../releases/validate/drafts";
 import { isReleaseName } from "../../releases/schema/network-policy";
@@ -93,6 +92,7 @@ function egressWarnings(draft: Draft, name: string, release: DraftRelease, path:
   );
 }
 
-export const networkPoliciesValidation: LayerValidation = {
-  findings: (draft) => [...policyFindings(draft), ...connectorFindings(draft)],
-};
+export const networkPoliciesFindings = (draft: Draft): Finding[] => [
+  ...policyFindings(draft),
+  ...connectorFindings(draft),
+];

@@ -1,6 +1,6 @@
 import {
   type ValidationContext,
-  type LayerValidation,
+  type InventoryLayer,
   type Listener,
   tcp,
 } from "#inventory/validate/contract";
@@ -22,7 +22,7 @@ function listeningHosts({ hosts }: Draft, exposed: ExposedPort): readonly DraftH
 }
 
 /** Only 80, 443 and node ports, to which others have to give way. Any other clash is reported once, at the release. */
-function portsListeners(draft: Draft, host: DraftHost): Listener[] {
+export function portsListeners(draft: Draft, host: DraftHost): Listener[] {
   return allPorts(draft).flatMap((exposed) => {
     const { release, port, nodePort } = exposed;
     return tcp(
@@ -33,10 +33,10 @@ function portsListeners(draft: Draft, host: DraftHost): Listener[] {
   });
 }
 
-function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
+export function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
   const { inventory } = draft;
   const all = allPorts(draft);
-  const others = layers.filter((layer) => layer !== portsValidation);
+  const others = layers.filter(({ listeners }) => listeners !== portsListeners);
   return [
     ...all.flatMap((exposed, index): Finding[] => {
       const { entry, path, field } = exposed;
@@ -129,7 +129,7 @@ function usedReason(
 
 function takenReason(
   draft: Draft,
-  layers: readonly LayerValidation[],
+  layers: readonly InventoryLayer[],
   exposed: ExposedPort,
 ): string | undefined {
   const { port } = exposed;
@@ -179,8 +179,3 @@ function nodePortFindings(
     });
   return findings;
 }
-
-export const portsValidation: LayerValidation = {
-  findings: portsFindings,
-  listeners: portsListeners,
-};

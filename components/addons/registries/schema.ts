@@ -30,6 +30,7 @@ const registry = z
   .describe("The login to one registry.");
 
 export const registriesSection = section(
+  "registries",
   z
     .record(z.string(), registry)
     .optional()
@@ -40,3 +41,9 @@ export const registriesSection = section(
   (registries): readonly Registry[] | undefined =>
     registries && sortedEntries(registries).map(([host, { username }]) => ({ host, username })),
 );
+
+declare module "#inventory/sections" {
+  interface Sections {
+    registries: typeof registriesSection;
+  }
+}

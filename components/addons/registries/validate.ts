@@ -1,6 +1,6 @@
+import type { Draft } from "#inventory/draft";
 import type { Finding } from "#inventory/fault";
 import { isRegistry } from "#inventory/image-reference";
-import type { LayerValidation } from "#inventory/validate/contract";
 
 function hostReason(written: string): string | undefined {
   const bare = written
@@ -12,10 +12,8 @@ function hostReason(written: string): string | undefined {
   return bare === written ? undefined : `is not the host as images name it; rename it to ${bare}`;
 }
 
-export const registriesValidation: LayerValidation = {
-  findings: ({ inventory }) =>
-    Object.keys(inventory.registries ?? {}).flatMap((host): Finding[] => {
-      const reason = hostReason(host);
-      return reason === undefined ? [] : [{ path: ["registries", host], reason }];
-    }),
-};
+export const registriesFindings = ({ inventory }: Draft): Finding[] =>
+  Object.keys(inventory.registries ?? {}).flatMap((host): Finding[] => {
+    const reason = hostReason(host);
+    return reason === undefined ? [] : [{ path: ["registries", host], reason }];
+  });

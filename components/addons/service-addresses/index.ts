@@ -1,2 +1,2 @@
 /** What commands use of this layer. */
-export { announcers, sharedAddressesOf } from "./plan";
+export { announcers } from "./plan";

@@ -1,7 +1,7 @@
 import { addressesIn, parseRange, stemOf } from "#inventory/address-range";
 import {
   type ValidationContext,
-  type LayerValidation,
+  type InventoryLayer,
   type Listener,
   tcp,
 } from "#inventory/validate/contract";
@@ -13,13 +13,13 @@ import { announcers, speakerPorts } from "./plan";
 
 const rangesPath: Path = ["kubernetes", "serviceAddresses"];
 
-function addressesListeners({ inventory }: Draft, host: DraftHost): Listener[] {
+export function addressesListeners({ inventory }: Draft, host: DraftHost): Listener[] {
   if (inventory.kubernetes?.serviceAddresses === undefined || !isNode(host)) return [];
   const { members, health } = speakerPorts;
   return [...tcp("MetalLB", members, health), { port: members, protocol: "udp", who: "MetalLB" }];
 }
 
-function addressesFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
+export function addressesFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
   const ofRanges = rangeFindings(draft, layers);
   return ofRanges.length > 0 ? ofRanges : releaseFindings(draft);
 }
@@ -44,7 +44,7 @@ function advice(draft: Draft, stem: string): string {
   return `write free addresses that the router does not hand out${free ? `, like ${free}` : ""}`;
 }
 
-function rangeFindings(draft: Draft, layers: readonly LayerValidation[]): Finding[] {
+function rangeFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const { inventory, hosts, rolesKnown } = draft;
   const { serviceAddresses: ranges, serviceNetwork } = inventory.kubernetes ?? {};
   if (ranges === undefined || !rolesKnown || !hosts.some(isNode)) return [];
@@ -105,8 +105,3 @@ function releaseFindings({ inventory, isRefused }: Draft): Finding[] {
       : finding(`${address} is already used by releases.${user}; ${instead}`);
   });
 }
-
-export const serviceAddressesValidation: LayerValidation = {
-  findings: addressesFindings,
-  listeners: addressesListeners,
-};

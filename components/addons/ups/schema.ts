@@ -127,7 +127,7 @@ const schema = z
       `when it ends. It needs the stack's secret \`${upsPasswordSetting}\`.`,
   );
 
-export const upsSection = section(schema.optional(), (ups): Ups | undefined => {
+export const upsSection = section("ups", schema.optional(), (ups): Ups | undefined => {
   if (ups === undefined) return undefined;
   const { host, driver = defaultDriver, port = "auto", shutdownAfter = "2m", powers } = ups;
   const options = { ...(driver === defaultDriver && defaultDelays), ...ups.options };
@@ -138,3 +138,9 @@ export const upsSection = section(schema.optional(), (ups): Ups | undefined => {
     ...(powers && { powers }),
   };
 });
+
+declare module "#inventory/sections" {
+  interface Sections {
+    ups: typeof upsSection;
+  }
+}

@@ -6,7 +6,6 @@ import { Service } from "#provider/kinds/service/resource";
 import { sha256 } from "#provider/text";
 import type { ManagedHost } from "../../host/managed-host";
 import type { Mesh } from "../../mesh/mesh";
-import type { ComponentFault } from "../../common/refuse";
 import type { Secrets } from "../../common/secrets";
 import { nutFolder, scripts, units } from "./places";
 import { planUps, type UpsPlan } from "./plan";
@@ -31,16 +30,6 @@ export interface UpsShutdownArgs {
   readonly mesh: Mesh;
   /** Of a stack without `upsPasswordFaults`. */
   readonly secrets: Secrets;
-}
-
-export function upsPasswordFaults({ ups }: Site, secrets: Secrets): ComponentFault[] {
-  if (ups === undefined || secrets.get(upsPasswordSetting) !== undefined) return [];
-  const set = `npx croft secret set ${upsPasswordSetting}`;
-  const reason =
-    "server" in ups
-      ? `has no password for the user ${ups.user} in the stack's configuration; run "${set}"`
-      : `has no password for its NUT server in the stack's configuration; run "openssl rand -hex 32 | ${set}"`;
-  return [{ path: "ups", reason }];
 }
 
 const paths = {

@@ -1,23 +1,33 @@
 import type { Draft, DraftHost } from "#inventory/draft";
 import type { Finding, Path } from "#inventory/fault";
 import { shown } from "#inventory/one-line";
+import type { Site } from "#inventory/site";
 import { didYouMean } from "#inventory/suggest";
-import { type LayerValidation, type Listener, tcp } from "#inventory/validate/contract";
-import { defaultDelays, defaultDriver, machineOf, nutPort, writingPort } from "./schema";
+import { type Listener, tcp } from "#inventory/validate/contract";
+import type { ComponentFault } from "../../common/refuse";
+import type { Secrets } from "../../common/secrets";
+import {
+  defaultDelays,
+  defaultDriver,
+  machineOf,
+  nutPort,
+  upsPasswordSetting,
+  writingPort,
+} from "./schema";
 
 function isPowered({ inventory: { ups } }: Draft, { name, facing }: DraftHost): boolean {
   if (ups === undefined) return false;
   return name === ups.host || (ups.powers?.includes(name) ?? facing === "home");
 }
 
-function upsListeners(draft: Draft, host: DraftHost): Listener[] {
+export function upsListeners(draft: Draft, host: DraftHost): Listener[] {
   return [
     ...(draft.inventory.ups?.host === host.name ? tcp("the NUT server", nutPort) : []),
     ...(isPowered(draft, host) ? tcp("the UPS's shutdown", writingPort) : []),
   ];
 }
 
-function upsFindings(draft: Draft): Finding[] {
+export function upsFindings(draft: Draft): Finding[] {
   const { ups } = draft.inventory;
   if (ups === undefined) return [];
   return [
@@ -92,4 +102,12 @@ function optionFindings({ inventory }: Draft): Finding[] {
   return [...findings, at(field, reason)];
 }
 
-export const upsValidation: LayerValidation = { findings: upsFindings, listeners: upsListeners };
+export function upsPasswordFaults({ ups }: Site, secrets: Secrets): ComponentFault[] {
+  if (ups === undefined || secrets.get(upsPasswordSetting) !== undefined) return [];
+  const set = `npx croft secret set ${upsPasswordSetting}`;
+  const reason =
+    "server" in ups
+      ? `has no password for the user ${ups.user} in the stack's configuration; run "${set}"`
+      : `has no password for its NUT server in the stack's configuration; run "openssl rand -hex 32 | ${set}"`;
+  return [{ path: "ups", reason }];
+}

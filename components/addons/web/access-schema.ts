@@ -72,12 +72,12 @@ export const accessFields = {
         .meta({ examples: [exampleService] }),
       headers: z
         .array(headerName)
-        .optional()
+        .default(autheliaHeaders)
         .describe(
           "Headers of the service's response that the application receives. Traefik removes them from the client's " +
             "request.",
         )
-        .meta({ default: autheliaHeaders, examples: [["X-Auth-Request-User"]] }),
+        .meta({ examples: [["X-Auth-Request-User"]] }),
     })
     .optional()
     .describe(
@@ -94,5 +94,5 @@ export function authenticationOf({
   forwardAuth,
 }: z.infer<z.ZodObject<typeof accessFields>>): Authentication | undefined {
   if (users) return { users: [...new Set(users)].sort() };
-  return forwardAuth && { url: forwardAuth.url, headers: forwardAuth.headers ?? autheliaHeaders };
+  return forwardAuth;
 }

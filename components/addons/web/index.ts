@@ -6,17 +6,8 @@ export {
   planWeb,
   type Route,
   runningRoutes,
-  urlOf,
   webAppHosts,
   webAppRoutes,
 } from "./plan";
 export { certificateFingerprint } from "./render-start-page";
 export { ownedDomainFault } from "./validate";
-export {
-  choiceAdvice,
-  type ForeignIngress,
-  foreignIngresses,
-  type Ingress,
-  openingCommand,
-  ownIngressesOf,
-} from "./foreign/ingresses";

@@ -1,26 +1,11 @@
 import * as pulumi from "@pulumi/pulumi";
 import type { Site } from "#inventory/site";
-import { type ComponentFault, refuse } from "../../common/refuse";
+import { refuse } from "../../common/refuse";
 import type { Secrets } from "../../common/secrets";
 import { userPasswordSetting } from "./access-schema";
 import { loginFile, traefik } from "./render";
 import { renderLogin } from "./render-access";
-
-function usersOf({ web }: Site): readonly string[] {
-  return web?.authentication && "users" in web.authentication ? web.authentication.users : [];
-}
-
-const lacksPassword = (user: string): ComponentFault => ({
-  path: "web.users",
-  reason: `${user} has no password in the stack's configuration; run "npx croft secret set ${userPasswordSetting(user)}"`,
-});
-
-/** One for each user whose password the stack lacks. */
-export function userPasswordFaults(site: Site, secrets: Secrets): ComponentFault[] {
-  return usersOf(site)
-    .filter((user) => secrets.get(userPasswordSetting(user)) === undefined)
-    .map(lacksPassword);
-}
+import { lacksPassword, usersOf } from "./validate";
 
 /** The Secret with the login's middlewares, for a site that has a login and no `userPasswordFaults`. */
 export function loginSecret(site: Site, secrets: Secrets) {

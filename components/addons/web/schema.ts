@@ -189,7 +189,7 @@ export const hasStartPage = (web: {
   readonly dnsProvider?: unknown;
 }) => Boolean(web.startPage ?? web.dnsProvider === undefined);
 
-export const webSection = section(schema.optional(), (web): Web | undefined => {
+export const webSection = section("web", schema.optional(), (web): Web | undefined => {
   if (web === undefined) return undefined;
   const domain = canonical(web.domain);
   const logins = new Map(Object.entries(web.logins ?? {}));
@@ -220,3 +220,9 @@ export const webSection = section(schema.optional(), (web): Web | undefined => {
     acme: { server, email, ...(authority && { authority }), ...(dns && { dns }) },
   };
 });
+
+declare module "#inventory/sections" {
+  interface Sections {
+    web: typeof webSection;
+  }
+}

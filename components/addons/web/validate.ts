@@ -1,15 +1,14 @@
 import type { Draft, DraftHost } from "#inventory/draft";
 import { type Finding, pathText } from "#inventory/fault";
 import { domainName } from "#inventory/schema/texts";
-import {
-  type LayerValidation,
-  type Listener,
-  tcp,
-  type ValidationContext,
-} from "#inventory/validate/contract";
+import type { Site } from "#inventory/site";
+import { type Listener, tcp, type ValidationContext } from "#inventory/validate/contract";
 import { workerFindings } from "#inventory/validate/roles";
+import type { ComponentFault } from "../../common/refuse";
+import type { Secrets } from "../../common/secrets";
 import { apex, draftPages } from "../../releases/schema/page";
 import { draftContainers, found } from "../../releases/validate/drafts";
+import { userPasswordSetting } from "./access-schema";
 import { hasStartPage } from "./schema";
 import { accessFindings } from "./validate-access";
 import { formerDomainFindings } from "./validate-former-domain";
@@ -17,7 +16,7 @@ import { outsideFindings } from "./validate-outside";
 import { tunnelFindings } from "./validate-tunnel";
 
 /** Traefik on the workers, and the balancers in front of it. */
-function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
+export function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
   const serves = roles.includes("load-balancer") || roles.includes("worker");
   return inventory.web !== undefined && serves ? tcp("web", 80, 443) : [];
 }
@@ -128,7 +127,7 @@ function duplicateFindings({ inventory, isRefused }: Draft): Finding[] {
   });
 }
 
-function webFindings(draft: Draft, { isTwin }: ValidationContext): Finding[] {
+export function webFindings(draft: Draft, { isTwin }: ValidationContext): Finding[] {
   const { inventory } = draft;
   // If there are releases, their validation reports the same.
   const isAlone = "web" in inventory && Object.keys(inventory.releases ?? {}).length === 0;
@@ -148,4 +147,18 @@ function webFindings(draft: Draft, { isTwin }: ValidationContext): Finding[] {
   ];
 }
 
-export const webValidation: LayerValidation = { findings: webFindings, listeners: webListeners };
+/** One for each user whose password the stack lacks. */
+export function userPasswordFaults(site: Site, secrets: Secrets): ComponentFault[] {
+  return usersOf(site)
+    .filter((user) => secrets.get(userPasswordSetting(user)) === undefined)
+    .map(lacksPassword);
+}
+
+export function usersOf({ web }: Site): readonly string[] {
+  return web?.authentication && "users" in web.authentication ? web.authentication.users : [];
+}
+
+export const lacksPassword = (user: string): ComponentFault => ({
+  path: "web.users",
+  reason: `${user} has no password in the stack's configuration; run "npx croft secret set ${userPasswordSetting(user)}"`,
+});

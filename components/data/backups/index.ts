@@ -4,7 +4,6 @@ export { detachedScript } from "./live/borg";
 export {
   bucketConstants,
   type BucketFolder,
-  copyProblem,
   isKey,
   renderRclone,
   restoredFolder,
@@ -20,15 +19,9 @@ export {
   timeInName,
   upgradeSuffix,
 } from "./live/places";
-export { breakLockAdvice, serverScript, staleHolder } from "./live/server";
+export { serverScript } from "./live/server";
 export { parseSizeNote } from "./live/sizes";
-export {
-  hasPassphrase,
-  type HostBackupPlan,
-  planBackups,
-  presentServers,
-  stateBackupPlan,
-} from "./plan";
+export { type HostBackupPlan, planBackups, presentServers, stateBackupPlan } from "./plan";
 export { type CopyPlan, planCopy } from "./plan-copy";
-export { planReleaseBackups, type ReleaseBackupPlan } from "./plan-releases";
+export { planReleaseBackups } from "./plan-releases";
 export { folderOf, isUrl, type Target } from "./schema";

@@ -1,7 +1,7 @@
 import { type Host, mountingHosts, type Site, withRole } from "#inventory/site";
 import { isWithin } from "#inventory/validate/mounts";
 import type { ComponentFault } from "../../common/refuse";
-import { lastingSecretAdvice } from "../../common/secrets";
+import { lastingSecretAdvice, type Secrets } from "../../common/secrets";
 import { sharedFilesOf } from "../shared-files";
 import { alias, home } from "./live/places";
 import type { Backups, OwnFolder, Target } from "./schema";
@@ -154,9 +154,8 @@ function firstPresent(hosts: readonly Host[]): Host | undefined {
 /** The name of the stack secret that encrypts the backups. */
 export const passphraseSetting = "backupPassphrase";
 
-/** @param known whether the stack's configuration has a passphrase */
-export function passphraseFaults({ backups }: Site, known: boolean): ComponentFault[] {
-  if (backups === undefined || known) return [];
+export function passphraseFaults({ backups }: Site, secrets: Secrets): ComponentFault[] {
+  if (backups === undefined || secrets.get(passphraseSetting)) return [];
   const reason = `there is no passphrase to encrypt them with; ${lastingSecretAdvice(passphraseSetting)}, and keep a copy of it outside this site`;
   return [{ path: "backups", reason }];
 }

@@ -117,9 +117,8 @@ const kept = (what: string, least: number, usual: number) =>
     .int()
     .min(least)
     .max(1000)
-    .optional()
-    .describe(`Number of ${what} whose last backup is kept.`)
-    .meta({ default: usual });
+    .default(usual)
+    .describe(`Number of ${what} whose last backup is kept.`);
 
 const shellCommand = text((value) => {
   if (value.trim() === "") return "is empty; remove this";
@@ -205,12 +204,11 @@ const schema = z
     folders: z
       .array(source)
       .min(1, { error: "is empty; name a folder, or remove it to use the default" })
-      .optional()
+      .default(defaults.folders)
       .describe(
         "Folders to back up on each host; `/` is the entire machine. They need not exist on every host. Files on the " +
           "shared filesystem are backed up only once.",
-      )
-      .meta({ default: defaults.folders }),
+      ),
     exclude: z
       .array(excluded)
       .optional()
@@ -238,7 +236,7 @@ const schema = z
         weekly: kept("weeks", 0, defaults.keep.weekly),
         monthly: kept("months", 0, defaults.keep.monthly),
       })
-      .optional()
+      .prefault({})
       .describe("Retention policy for backups."),
   })
   .describe(
@@ -255,17 +253,14 @@ function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof schema
 }
 
 export const backupsSection = section(
+  "backups",
   schema.optional(),
   (backups): Backups | undefined =>
     backups && {
       to: targetOf(backups),
-      folders: [...new Set(backups.folders ?? defaults.folders)].sort(),
+      folders: [...new Set(backups.folders)].sort(),
       ...(backups.exclude && { exclude: [...new Set(backups.exclude)].sort() }),
-      keep: {
-        daily: backups.keep?.daily ?? defaults.keep.daily,
-        weekly: backups.keep?.weekly ?? defaults.keep.weekly,
-        monthly: backups.keep?.monthly ?? defaults.keep.monthly,
-      },
+      keep: backups.keep,
       ...(backups.copyTo && { copyTo: backups.copyTo }),
       ...(backups.releases && {
         releases: sortedEntries(backups.releases).map(
@@ -279,3 +274,9 @@ export const backupsSection = section(
       }),
     },
 );
+
+declare module "#inventory/sections" {
+  interface Sections {
+    backups: typeof backupsSection;
+  }
+}

@@ -1,4 +1,3 @@
-import type { LayerValidation } from "#inventory/validate/contract";
 import { isWithin } from "#inventory/validate/mounts";
 import type { Draft } from "#inventory/draft";
 import type { Finding } from "#inventory/fault";
@@ -10,7 +9,7 @@ import { clusterFolders } from "./plan";
 import { releaseFindings } from "./validate-releases";
 import { defaults, folderOf, isUrl, type OwnFolder } from "./schema";
 
-function backupsFindings(draft: Draft): Finding[] {
+function sectionFindings(draft: Draft): Finding[] {
   const { backups } = draft.inventory;
   if (backups === undefined) return [];
   const { to, repositories } = backups;
@@ -165,11 +164,9 @@ function excludeFindings({ inventory, isRefused }: Draft): Finding[] {
   });
 }
 
-export const backupsValidation: LayerValidation = {
-  findings: (draft) => [
-    ...backupsFindings(draft),
-    ...copyFindings(draft),
-    ...excludeFindings(draft),
-    ...releaseFindings(draft),
-  ],
-};
+export const backupsFindings = (draft: Draft): Finding[] => [
+  ...sectionFindings(draft),
+  ...copyFindings(draft),
+  ...excludeFindings(draft),
+  ...releaseFindings(draft),
+];

@@ -2,14 +2,7 @@ import { z } from "zod";
 import { mountPoint } from "#inventory/schema/texts";
 import { section } from "#inventory/sections";
 
-export interface Nfs {
-  /** Name of the host or neighbour that is the NFS server. */
-  readonly host: string;
-  /** The exported directory on the server. */
-  readonly directory: string;
-  /** Where the site's hosts mount it. */
-  readonly mountPoint: string;
-}
+export type Nfs = z.output<typeof schema>;
 
 const schema = z
   .strictObject({
@@ -35,4 +28,10 @@ const schema = z
       "directory over the mesh. The share is unavailable while the server is down. Volumes on a NAS are experimental.",
   );
 
-export const nfsSection = section(schema.optional(), (nfs): Nfs | undefined => nfs);
+export const nfsSection = section("nfs", schema.optional());
+
+declare module "#inventory/sections" {
+  interface Sections {
+    nfs: typeof nfsSection;
+  }
+}

@@ -1,15 +1,15 @@
-import { type LayerValidation, type Listener, tcp } from "#inventory/validate/contract";
+import { type Listener, tcp } from "#inventory/validate/contract";
 import { mountReason } from "#inventory/validate/mounts";
 import type { Draft, DraftHost } from "#inventory/draft";
 import type { Finding } from "#inventory/fault";
 import { shown } from "#inventory/one-line";
 import { didYouMean } from "#inventory/suggest";
 
-function nfsListeners({ inventory }: Draft, { name }: DraftHost): Listener[] {
+export function nfsListeners({ inventory }: Draft, { name }: DraftHost): Listener[] {
   return inventory.nfs?.host === name ? tcp("NFS", 111, 2049) : [];
 }
 
-function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
+export function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   const { host, directory, mountPoint } = inventory.nfs ?? {};
   const findings: Finding[] = [];
   const neighbours = Object.keys(inventory.neighbours ?? {});
@@ -35,5 +35,3 @@ function nfsFindings({ inventory, hosts, isRefused }: Draft): Finding[] {
   }
   return findings;
 }
-
-export const nfsValidation: LayerValidation = { findings: nfsFindings, listeners: nfsListeners };

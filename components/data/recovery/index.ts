@@ -23,7 +23,7 @@ export {
   select,
   type Selection,
 } from "./contents";
-export { foldersAdvice, pathVolumes, uncoveredWarnings } from "./coverage";
+export { uncoveredWarnings } from "./coverage";
 export {
   type Destination,
   destinationOfClaim,

@@ -1,12 +1,6 @@
 /** What commands use of this layer. */
 export { databaseAt } from "./database-folders";
-export {
-  type Coverage,
-  declaredMode,
-  isBackedUp,
-  isInFolders,
-  isWithRelease,
-} from "./backup-modes";
+export { isBackedUp, isInFolders } from "./backup-modes";
 export { chartClaims } from "./charts";
 export {
   findFolders,
@@ -19,8 +13,6 @@ export {
   sharedStorage,
 } from "./live/folders";
 export {
-  describeMissing,
-  directoryOn,
   diskDirectoryName,
   localDirectory,
   localFolder,
@@ -30,7 +22,6 @@ export {
 export { mountCheck, parseUnmounted, unmountedFaults } from "./live/mount-check";
 export { localVolumes, workerOf } from "./local";
 export {
-  coverageOfClaim,
   isClaim,
   isWritten,
   siteVolumes,
@@ -42,15 +33,10 @@ export {
 } from "./model";
 export { type Place, placeAt, sharedFilesAt } from "./places";
 export {
-  claimFolder,
-  claimsVolumes,
   hasVolumes,
   planLocalVolumes,
   planVolumes,
   usesProvisioner,
-  volumeHosts,
   volumesDirectory,
 } from "./plan";
-export { declaredSizes, pathsOn, sharedSizeHosts } from "./sizes/plan";
-export { sizeConstants } from "./sizes/render";
 export { nestedPathWarnings, writableFoldersOn, writablePathsOn } from "./writable";

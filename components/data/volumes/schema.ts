@@ -2,19 +2,10 @@ import { z } from "zod";
 import { shown } from "#inventory/one-line";
 import { dnsLabel, text } from "#inventory/schema/texts";
 import { section } from "#inventory/sections";
+import { sorted } from "#inventory/sorted-entries";
 
-export interface Volumes {
-  /** Name of the StorageClass. */
-  readonly class: string;
-  /** Claims whose data may be erased, "NAMESPACE/NAME", sorted. @default none */
-  readonly erase: readonly string[];
-  /** The containers have it as `local` and `host` already. @default absent: volumes are not local by default */
-  readonly defaultHost?: string;
-  /** @default absent: the claims of charts are on the `defaultHost` too */
-  readonly localCharts?: false;
-  /** Claims, paths, pods and containers whose data may be left behind, sorted. @default absent: none */
-  readonly abandon?: readonly string[];
-}
+/** The containers have its `defaultHost` as `local` and `host` already. */
+export type Volumes = z.output<typeof schema>;
 
 /** What a PersistentVolumeClaim asks for. */
 export interface ClaimRequest {
@@ -24,9 +15,6 @@ export interface ClaimRequest {
   readonly size: string;
   readonly accessModes: readonly string[];
 }
-
-/** They also apply to a site that has volumes but no `volumes` section. */
-export const volumesDefaults: Volumes = { class: "shared", erase: [] };
 
 const label = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
 const claimPattern = new RegExp(`^${label}/${label}(\\.${label})*$`);
@@ -46,9 +34,18 @@ const abandoned = text((value) =>
 const schema = z
   .strictObject({
     class: dnsLabel
-      .optional()
+      .default("shared")
       .describe("Name of the StorageClass, which is the cluster's default.")
-      .meta({ default: volumesDefaults.class, examples: ["shared"] }),
+      .meta({ examples: ["shared"] }),
+    erase: z
+      .array(claim)
+      .overwrite(sorted)
+      .default([])
+      .describe(
+        "PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. `npx croft up` erases the data of one that " +
+          "no longer exists, or that it deletes. No release may declare it.",
+      )
+      .meta({ examples: [["wiki/pages"]] }),
     defaultHost: dnsLabel
       .optional()
       .describe(
@@ -63,16 +60,9 @@ const schema = z
         "Whether the [claims of charts](volumes.md#the-claims-of-charts) are local volumes on the `defaultHost` too.",
       )
       .meta({ default: true, examples: [false] }),
-    erase: z
-      .array(claim)
-      .optional()
-      .describe(
-        "PersistentVolumeClaims whose data may be erased, as `NAMESPACE/NAME`. `npx croft up` erases the data of one that " +
-          "no longer exists, or that it deletes. No release may declare it.",
-      )
-      .meta({ examples: [["wiki/pages"]] }),
     abandon: z
       .array(abandoned)
+      .overwrite(sorted)
       .optional()
       .describe(
         "Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](data-safety.md#a-volume-that-would-be-left-behind), " +
@@ -86,14 +76,13 @@ const schema = z
       "`host` need this section, at least as `{}`; releases from images do not.",
   );
 
-export const volumesSection = section(
-  schema.optional(),
-  (volumes): Volumes | undefined =>
-    volumes && {
-      class: volumes.class ?? volumesDefaults.class,
-      erase: [...(volumes.erase ?? [])].sort(),
-      ...(volumes.defaultHost && { defaultHost: volumes.defaultHost }),
-      ...(volumes.localCharts === false && { localCharts: false }),
-      ...(volumes.abandon && { abandon: [...volumes.abandon].sort() }),
-    },
-);
+/** They also apply to a site that has volumes but no `volumes` section. */
+export const volumesDefaults: Volumes = schema.parse({});
+
+export const volumesSection = section("volumes", schema.optional());
+
+declare module "#inventory/sections" {
+  interface Sections {
+    volumes: typeof volumesSection;
+  }
+}

@@ -2,12 +2,11 @@ import type { Draft } from "#inventory/draft";
 import type { Finding, Path } from "#inventory/fault";
 import { isNode } from "#inventory/site";
 import { didYouMean } from "#inventory/suggest";
-import type { LayerValidation } from "#inventory/validate/contract";
 import { clusterAdvice } from "#inventory/validate/roles";
 import { sharingSections } from "../shared-files";
 import { sharingLine } from "./live/own-disk";
 
-function volumesFindings(draft: Draft): Finding[] {
+function sectionFindings(draft: Draft): Finding[] {
   const { inventory, hosts, rolesKnown, isRefused } = draft;
   const has = (section: string) => section in inventory || isRefused([section]);
   const path = "volumes" in inventory ? ["volumes"] : claimPaths(draft)[0];
@@ -79,10 +78,8 @@ function settingFindings({ inventory: { volumes }, hosts, isRefused }: Draft): F
   return volumes?.localCharts ? [{ path: ["volumes", "localCharts"], reason }] : [];
 }
 
-export const volumesValidation: LayerValidation = {
-  findings: (draft) => [
-    ...volumesFindings(draft),
-    ...defaultHostFindings(draft),
-    ...settingFindings(draft),
-  ],
-};
+export const volumesFindings = (draft: Draft): Finding[] => [
+  ...sectionFindings(draft),
+  ...defaultHostFindings(draft),
+  ...settingFindings(draft),
+];

@@ -1,5 +1,5 @@
+import { probeCommandOf } from "#inventory/compose-names";
 import type { Finding, Path } from "#inventory/fault";
-import { probeCommandOf } from "#inventory/foreign-fields";
 import { onOneLine } from "#inventory/one-line";
 import type { DraftContainer } from "./drafts";
 

@@ -1,4 +1,5 @@
 import type { Host, Site } from "#inventory/site";
+import { layers } from "../../layers";
 import { askHosts } from "./survey";
 import {
   appliesTo,
@@ -6,20 +7,52 @@ import {
   type Questions,
   type Severity,
   type Survey,
+  type Topic,
+  type Topics,
   verdictOf,
-} from "./topic";
-import { cluster } from "./topics/cluster";
-import { mesh } from "./topics/mesh";
-import { services } from "./topics/services";
-import { storage } from "./topics/storage";
-import { webApps } from "./topics/web-apps";
+} from "../../common/health-topic";
+import { servicesTopic } from "./services";
 
 /** The topics that decide whether a site works, lowest layer first, by their names in `status --json`. */
-export const healthTopics = { mesh, services, cluster, storage, pages: webApps };
+const healthTopics: Topics = Object.assign(
+  { services: servicesTopic },
+  ...layers.map(({ health }) => health),
+);
+
+/** With those that only `status` has, lowest layer first, so that a cause precedes its effects. */
+export const statusTopics: Topics = layers
+  .flatMap(({ health, status }) => [
+    ...Object.entries(health ?? {}),
+    ...Object.entries(status ?? {}),
+  ])
+  .reduce<Topics>(
+    (all, [name, topic]) => ({ ...all, [name]: all[name] ? joined(all[name], topic) : topic }),
+    { services: servicesTopic },
+  );
+
+function joined(main: Topic, addition: Topic): Topic {
+  return {
+    questions: (site, host) => ({
+      ...main.questions(site, host),
+      ...addition.questions(site, host),
+    }),
+
+    evaluate(survey) {
+      const verdict = main.evaluate(survey);
+      const { problems, notes = [] } = addition.evaluate(survey);
+      return {
+        ...verdict,
+        problems: [...verdict.problems, ...problems],
+        notes: [...(verdict.notes ?? []), ...notes],
+      };
+    },
+  };
+}
 
 /** A problem as a command sees it that waits for a healthy site. */
 export interface HealthProblem {
-  readonly topic: "hosts" | keyof typeof healthTopics;
+  /** "hosts", or the name of a topic. */
+  readonly topic: string;
   readonly severity: Severity;
   /** It stays the same for as long as the problem lasts. */
   readonly text: string;
@@ -52,9 +85,8 @@ export function healthProblems(survey: Survey): HealthProblem[] {
   ];
   const ofTopics = Object.entries(healthTopics)
     .filter(([, topic]) => appliesTo(survey.site, topic))
-    .flatMap(([name, { judge }]): HealthProblem[] => {
-      const topic = name as keyof typeof healthTopics;
-      const { summary, problems } = verdictOf(topic, judge, survey);
+    .flatMap(([topic, { evaluate }]): HealthProblem[] => {
+      const { summary, problems } = verdictOf(topic, evaluate, survey);
       if (summary === undefined) {
         // Without the hosts that serve them, web apps are down, but the rest of the site may be fine.
         const severity = topic === "pages" ? "degraded" : "blocking";

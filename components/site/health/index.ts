@@ -1,27 +1,6 @@
-/** What commands use of this layer. */
-export { checkHealth, type HealthProblem, healthTopics, isBlocking, textsOf } from "./check";
-export { clusterObjects, releaseOfContainer } from "./cluster-objects";
-export { type Disk, parseDisks, shortagesOf } from "./disks";
+/** What commands use of the health check. */
+export { checkHealth, type HealthProblem, isBlocking, statusTopics, textsOf } from "./check";
 export { downtimeRisks, peersOf } from "./downtime";
 export { describePause, interruptionsOf, isPresent, quorumsOf, releasesPausedBy } from "./duties";
+export { rebootScript } from "./services";
 export { askHosts } from "./survey";
-export {
-  appliesTo,
-  askedFor,
-  type Examination,
-  hasTimedOut,
-  type HostAnswers,
-  namesOf,
-  type Probe,
-  type Problem,
-  type Questions,
-  rebootScript,
-  repairAdvice,
-  type Survey,
-  TIMEOUT_SECONDS,
-  type Topic,
-  unknown,
-  type Verdict,
-  verdictOf,
-} from "./topic";
-export { lacksIngress, responsesTo } from "./topics/web-apps";

@@ -12,7 +12,7 @@ import {
   type Questions,
   type Survey,
   type UnreachableHost,
-} from "./topic";
+} from "../../common/health-topic";
 
 /** A host sends what it has once no question has finished for this much longer than the timeout. */
 const IDLE_MARGIN_SECONDS = 2;

@@ -1,6 +1,6 @@
 /** What the hosts of a healthy site answer, and the report on a site that differs from it. */
 import { planQuestions, type Report, reportOf } from "#commands/status/report";
-import type { Survey } from "#components/site/health/topic";
+import type { Survey } from "#components/common/health-topic";
 import type { Answer } from "#provider/kind";
 import { documents } from "../../components/storage/golden-cluster";
 import { certifiedFor } from "../../support/certificate";

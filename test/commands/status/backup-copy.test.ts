@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { copyOf } from "#commands/status/topics/backup-copy";
+import { copyOf } from "#components/data/backups/health/copy";
 import type { Answer } from "#provider/kind";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { ago, answer, DAY, now } from "./answers";

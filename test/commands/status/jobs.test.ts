@@ -1,6 +1,6 @@
 /** What `status` says about scheduled jobs. That a cluster answers like this is shown in test/lab/applications/library-and-jobs.test.ts. */
 import { expect, test } from "vitest";
-import { jobs } from "#commands/status/topics/jobs";
+import { jobsTopic } from "#components/releases/health/jobs";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, conditions, now, objects, surveyOf } from "./answers";
 
@@ -28,7 +28,7 @@ const failedPod = `Pod|tidy|tidy-3-x|${ago(3)}||node3||Job|tidy-3-|${JSON.string
 })}`;
 
 const verdict = (listed: string[]) =>
-  jobs.judge(
+  jobsTopic.evaluate(
     surveyOf(
       { all: { jobs: answer({ jobs: listed.join("\n") }), cluster: objects(failedPod) } },
       site,
@@ -65,4 +65,4 @@ test.each<[string, string[], string[]]>([
 });
 
 test("without an answer, the jobs' state is unknown", () =>
-  expect(jobs.judge(surveyOf({}, site))).toEqual({ summary: undefined, problems: [] }));
+  expect(jobsTopic.evaluate(surveyOf({}, site))).toEqual({ summary: undefined, problems: [] }));

@@ -48,18 +48,18 @@ node1  YYYY-MM-DD hh:mm  0.4   25% of 4.0 GiB  /boot 60%, / 40%  52 °C  1      
 node2  YYYY-MM-DD hh:mm  0.4   25% of 4.0 GiB  /boot 60%, / 40%  52 °C  ?        pending  ok
 node3  YYYY-MM-DD hh:mm  0.4   25% of 4.0 GiB  /boot 60%, / 40%  52 °C  1        no       ok
 
-mesh          ok  wireguard, 4 of 4 hosts connected
 services      ok  4 of 4 platform services running
-addresses     -   not in the inventory
+mesh          ok  wireguard, 4 of 4 hosts connected
 cluster       ok  3 of 3 nodes and 0 of 0 pods ready, etcd healthy on 3 of 3
 storage       ok  Ceph healthy, 3 of 3 disks up, 7% used; /srv/home on 3 of 3 hosts, 90 GiB free
 volumes       ok  0 volumes in use, 0 covered by backups
-pages         ok  1 of 1 web app answering
+addresses     -   not in the inventory
 jobs          -   not in the inventory
+pages         ok  1 of 1 web app answering
 certificates  ok  the first expires in 80 days (${WEB_APP})
+alerts        ok  0 firing, 0 silenced
 backups       ok  4 of 4 hosts backed up, at most 8 hours ago
-ups           -   not in the inventory
-alerts        ok  0 firing, 0 silenced`);
+ups           -   not in the inventory`);
 });
 
 test.each<[string, string, Answers]>([

@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { hostQuestions, hostStatus } from "#commands/status/hosts";
 import { askHosts } from "#components/site/health/survey";
-import { hasTimedOut, healthScript, type Questions } from "#components/site/health/topic";
-import { responsesTo, webApps } from "#components/site/health/topics/web-apps";
-import { statusScript } from "#commands/status/script";
+import { hasTimedOut, type Questions } from "#components/common/health-topic";
+import { responsesTo, webAppsTopic } from "#components/addons/web/health/web-apps";
+import { storageScript } from "#components/storage/health";
 import type { Host } from "#inventory/site";
 import { Sshd } from "../../provider/support/sshd";
 import { certifiedFor } from "../../support/certificate";
@@ -61,7 +61,7 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
     );
     const away: Host = { ...here, name: "away", user: "away", port, state: "offline" };
     const mount = {
-      text: standingIn("df", "exec sleep 100", healthScript("report_mount")),
+      text: standingIn("df", "exec sleep 100", storageScript("report_mount")),
       vars: { folder: "/" },
     };
     const { answered, unreachable } = await ask(
@@ -93,7 +93,7 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
     const gate: Host = { ...here, roles: ["load-balancer"] };
     const releases = [{ name: "all", namespace: "all", values: {}, pages }];
     const site = smallSite({ hosts: [gate], web: { domain: "home.internal" }, releases });
-    const { text, vars } = webApps.questions(site, gate)["web apps"]!;
+    const { text, vars } = webAppsTopic.questions(site, gate)["web apps"]!;
     const question = { text, vars: { ...vars, route: `:443:127.0.0.1:${port}` } };
     const answers = await askHosts([gate], () => ({ "web apps": question }), sshd.environment);
     return { stack: "home", site, now: new Date(), ...answers };
@@ -125,7 +125,7 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
     const survey = await requested(apps(24), (name, to) => {
       if (Number(name.slice(3)) >= 8) to.end("hello");
     });
-    const { summary, problems } = webApps.judge(survey);
+    const { summary, problems } = webAppsTopic.evaluate(survey);
     expect(summary).toBe("16 of 24 web apps answering");
     expect(problems.map(({ key }) => key)).toEqual(
       apps(8).map((name) => `https://${name}.home.internal/ does not answer`),
@@ -135,7 +135,7 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
   test("at most eight requests a second are left open, and the web apps that come too late are unknown", async () => {
     let requests = 0;
     const survey = await requested(apps(100), () => (requests += 1));
-    const { incomplete, problems } = webApps.judge(survey);
+    const { incomplete, problems } = webAppsTopic.evaluate(survey);
     expect(requests).toBeLessThanOrEqual(80);
     expect(incomplete).toBe(true);
     expect([problems[0]?.problem, problems.at(-1)?.problem]).toEqual([
@@ -146,7 +146,7 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
 
   test("tells a failing disk from one that sleeps", async () => {
     const smartctl = `case $* in --scan) printf '/dev/sd%s -d scsi\\n' a b c ;; *sda) exit 2 ;; *sdb) exit 24 ;; esac`;
-    expect(await factsOf(standingIn("smartctl", smartctl, statusScript("report_smart")))).toEqual({
+    expect(await factsOf(standingIn("smartctl", smartctl, hostQuestions["smart"]!.text))).toEqual({
       failing: "/dev/sdb\n",
     });
   });

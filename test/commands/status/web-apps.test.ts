@@ -1,7 +1,7 @@
 /** Whose 404 it is, and the advice for a web app of a release. */
 import { expect, test } from "vitest";
 import { failingReleases, reportOf } from "#commands/status/report";
-import type { Examination } from "#components/site/health/index";
+import type { Examination } from "#components/common/health-topic";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, inDays, node, objects, pod, podOf, response, surveyOf } from "./answers";
 

@@ -24,6 +24,7 @@ const recorded = smallSite({
     containerd: "2.2.0",
     podNetwork: "10.244.0.0/16",
     serviceNetwork: "10.96.0.0/16",
+    kubeletConfig: {},
     corefile: "",
   },
 });

@@ -3,7 +3,8 @@ import { ManagedHost } from "#components/host/managed-host";
 import { planHost } from "#components/host/plan";
 import type * as Layers from "#components/layers";
 import { layers } from "#components/layers";
-import type * as Schema from "#components/schema";
+import { statusTopics } from "#components/site/health/check";
+import { stackSecrets } from "#components/site/prerequisites";
 import { inventoryJsonSchema } from "#inventory/json-schema";
 import { readSite } from "#inventory/read";
 import { renderReference } from "#inventory/reference";
@@ -13,17 +14,11 @@ import { record } from "../../support/record";
 import { stackDocument } from "../../support/stacks";
 import { Banner } from "./banner/banner";
 
-// What docs/architecture.md says under "Adding a layer": a folder, and a line in each list.
-vi.mock("#components/schema", async (original) => {
-  const { sections } = await original<typeof Schema>();
-  const { bannerSection } = await import("./banner/schema.js");
-  return { sections: { ...sections, banner: bannerSection } };
-});
+// What docs/architecture.md says under "Adding a layer": a folder, and a line in each of two files.
 vi.mock("#components/layers", async (original) => {
   const { layers } = await original<typeof Layers>();
-  const { bannerValidation } = await import("./banner/validate.js");
-  const { prepareBanner } = await import("./banner/prepare.js");
-  return { layers: [...layers, { ...bannerValidation, preparation: prepareBanner }] };
+  const { bannerLayer } = await import("./banner/layer.js");
+  return { layers: [...layers, bannerLayer] };
 });
 
 const siteOf = (text: string) => readSite(layers, { inventory: { file: "site.yaml", text } });
@@ -47,6 +42,11 @@ test("its faults are reported with their place", () => {
   ]);
 });
 
+test("its secret is known, and `status` has its line", () => {
+  expect(stackSecrets["bannerToken"]).toBe("Lets the banner be edited.");
+  expect(Object.keys(statusTopics).at(-1)).toBe("banner");
+});
+
 test("its ports are taken", () => {
   expect(
     faultsOf(edited([["address: 192.168.1.11\n", "address: 192.168.1.11\n    port: 4242\n"]])),
@@ -58,7 +58,9 @@ test("hosts are prepared for it, and the docs get its fields", () => {
   expect(planHost(layers, site, site.hosts[0]!).files).toMatchObject({
     "/etc/issue.net": "Welcome home.\n",
   });
-  expect(renderReference(inventoryJsonSchema())).toContain("What everyone reads before a login.");
+  expect(renderReference(inventoryJsonSchema(layers))).toContain(
+    "What everyone reads before a login.",
+  );
 });
 
 test.each([
@@ -72,7 +74,7 @@ test.each([
       const hosts = Object.fromEntries(
         site.hosts.map((host) => [host.name, new ManagedHost(host.name, { site, host })]),
       );
-      // Its line in datacentre.ts.
+      // Its line in stages.ts.
       new Banner("banner", { site, hosts });
     });
     const { name } = site.hosts.find(isNode)!;

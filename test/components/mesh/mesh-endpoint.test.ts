@@ -1,10 +1,11 @@
 /** `mesh.endpoint` and dynamic DNS. test/lab/web/access.test.ts has the real WireGuard and inadyn. */
+import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
-import { dynamicDnsFaults } from "#components/mesh/dynamic-dns";
 import type { Endpoint } from "#components/mesh/endpoint-schema";
 import { type KnownPeer, planMesh } from "#components/mesh/plan";
 import { prepareMesh } from "#components/mesh/prepare";
 import { renderDynamicDns } from "#components/mesh/render-dynamic-dns";
+import { dynamicDnsFaults } from "#components/mesh/validate";
 import type { Host } from "#inventory/site";
 import { host, smallSite } from "../../support/site";
 
@@ -63,7 +64,8 @@ test("the inventory can choose the host, and a peer that stays at home needs non
 
 test("dynamic DNS without a password is refused", () => {
   const site = siteWith([box], { dynamicDns: { provider: "duckdns" } });
-  expect([true, false].map((known) => dynamicDnsFaults(site, known).length)).toEqual([0, 1]);
+  const stacks = [new Map([["dynamicDnsPassword", pulumi.secret("token")]]), new Map()];
+  expect(stacks.map((secrets) => dynamicDnsFaults(site, secrets).length)).toEqual([0, 1]);
 });
 
 // As in examples/duckdns.conf of Debian's inadyn.

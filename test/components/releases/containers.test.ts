@@ -10,7 +10,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { catalogue } from "#artifacts/catalogue";
 import { statedIn, versionsOf } from "#artifacts/stated";
 import { imageFaults } from "#components/releases/containers/images";
-import { secretValueFaults } from "#components/releases/secrets/values";
+import { secretValueFaults } from "#components/releases/secrets/validate";
 import { claimName, podLabels } from "#components/releases/containers/containers";
 import { generatedSecret } from "#components/releases/secrets/secrets";
 import { claimsVolumes } from "#components/data/volumes/plan";

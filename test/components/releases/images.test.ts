@@ -1,7 +1,7 @@
 /** What the preview makes of the lock file's facts about images, and of private registries. */
 import { describe, expect, test } from "vitest";
 import { imageFaults, imageWarnings } from "#components/releases/containers/images";
-import { secretValueFaults } from "#components/releases/secrets/values";
+import { secretValueFaults } from "#components/releases/secrets/validate";
 import type { Host, Site } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { has } from "../../support/prerequisites";

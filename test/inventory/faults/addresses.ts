@@ -5,7 +5,7 @@ export const cases = faultCases("addresses", [
     title: "an invalid address",
     edits: [["192.168.1.10", "192.168.1.256"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: 192.168.1.256 is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
+      "site.yaml:15:5 hosts.gw.address: 192.168.1.256 is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
     ],
   },
   ...[
@@ -188,14 +188,14 @@ export const cases = faultCases("addresses", [
     title: "a letter among the numbers of an address",
     edits: [["192.168.1.10", "192.168.1.1O"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: 192.168.1.1O is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
+      "site.yaml:15:5 hosts.gw.address: 192.168.1.1O is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
     ],
   },
   {
     title: "a letter for a number of an address",
     edits: [["192.168.1.10", "192.168.l.10"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: 192.168.l.10 is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
+      "site.yaml:15:5 hosts.gw.address: 192.168.l.10 is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
     ],
   },
   {

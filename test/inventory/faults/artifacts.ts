@@ -31,7 +31,7 @@ export const cases = faultCases("artifacts", [
     title: "an invalid time server",
     edits: [["peers:", "timeServers: [pool_ntp]\npeers:"]],
     faults: [
-      "site.yaml:37:15 timeServers[0]: pool_ntp is neither an IP address nor a host name; write one like 192.168.1.14 or nas.lan",
+      "site.yaml:37:15 timeServers[0]: pool_ntp is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan",
     ],
   },
   {

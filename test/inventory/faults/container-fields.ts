@@ -113,12 +113,12 @@ export const cases = faultCases("container fields", [
     ),
     faults: [
       "site.yaml:64:10 releases.app.image: has no tag; write one like redis:latest",
-      "site.yaml:64:32 releases.app.ports[0]: publishes a port, which a release does with `page: { name: wiki, port: 80 }` for a web app, or else `expose: { port: 8080, servicePort: 80 }`, while `ports` has only the container's own; write 80",
+      "site.yaml:64:32 releases.app.ports[0]: is not a container port; write one like 8080 or 53/udp",
       "site.yaml:64:44 releases.app.memory: 4g is not a size; write 4Gi",
       'site.yaml:64:56 releases.app.user: is not a numeric UID or UID:GID; write one like 1000 or "1000:100"',
       "site.yaml:65:3 releases.two.host: is missing, and /dev is not the same on every worker; write a line like `host: attic`",
       "site.yaml:65:32 releases.two.devices[0]: /dev/a:/dev/a is not the path of one device; write one like /dev/ttyUSB0",
-      'site.yaml:65:50 releases.two.command: must be a list; write [serve, --port, "80"]',
+      "site.yaml:65:50 releases.two.command: must be a list; write a line like `command: [ --verbose ]`",
     ],
   },
   {
@@ -128,7 +128,7 @@ export const cases = faultCases("container fields", [
       "two: { image: a:1, volumes: { /a: { pth: /srv/home/a }, /b: { path: /srv/home/b, size: 1Gi } } }",
     ),
     faults: [
-      "site.yaml:64:33 releases.app.volumes./a: /srv/home/a is a folder, not a size, and the key is the path in the container; replace the entry with `/srv/home/a: { path: /a }` if /a is the folder of the host, or with `/a: { path: /srv/home/a }` if /srv/home/a is the folder of the host",
+      "site.yaml:64:33 releases.app.volumes./a: /srv/home/a is not a size; write one like 512Mi or 2Gi",
       "site.yaml:64:50 releases.app.volumes./b: is not a volume; write one like 10Gi or { path: /srv/home/films, readOnly: true }",
       "site.yaml:64:58 releases.app.volumes./c: is missing `size` or `path`; add it like `size: 10Gi`",
       "site.yaml:64:66 releases.app.volumes.data: is not a plain absolute path; rename it to the mount path in the container, like /data",

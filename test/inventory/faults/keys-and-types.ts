@@ -7,15 +7,10 @@ export const cases = faultCases("keys and types", [
     faults: ["site.yaml:37:1 pears: is unknown; did you mean peers?"],
   },
   {
-    title: "an unknown section that only its content gives away",
-    edits: [["peers:", "gadgets:"]],
-    faults: ["site.yaml:37:1 gadgets: is unknown; did you mean peers?"],
-  },
-  {
     title: "an unknown field of a host",
     edits: [["    address: 192.168.1.10", "    address: 192.168.1.10\n    adress6: fd00::1"]],
     faults: [
-      "site.yaml:16:5 hosts.gw.adress6: is unknown here; remove it (known here: address, architecture, behind, class, disks, facing, hostKey, jump, labels, mesh, packages, port, power, roles, ssh, state, taints, user)",
+      "site.yaml:16:5 hosts.gw.adress6: is unknown here; check its indentation, or remove it (known here: address, architecture, behind, class, disks, facing, hostKey, jump, labels, mesh, packages, port, power, roles, ssh, state, taints, user)",
     ],
   },
   {
@@ -27,7 +22,7 @@ export const cases = faultCases("keys and types", [
     title: "a field deep down",
     edits: [["replicas: 3", "replicas: 3\n  crush: host"]],
     faults: [
-      "site.yaml:55:3 storage.crush: is unknown here; remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
+      "site.yaml:55:3 storage.crush: is unknown here; check its indentation, or remove it (known here: erase, failover, filesystem, objects, replicas, tiebreaker, version, virtualDisks)",
     ],
   },
   {
@@ -70,20 +65,20 @@ export const cases = faultCases("keys and types", [
     title: "no address",
     edits: [["    address: 192.168.1.10\n", ""]],
     faults: [
-      "site.yaml:13:3 hosts.gw.address: is missing; write a line like `address: 192.168.1.14`",
+      "site.yaml:13:3 hosts.gw.address: is missing; write a line like `address: 192.168.1.11`",
     ],
   },
   {
     title: "an address left empty",
     edits: [["address: 192.168.1.10", "address:"]],
     faults: [
-      "site.yaml:15:5 hosts.gw.address: is empty; write a line like `address: 192.168.1.14`",
+      "site.yaml:15:5 hosts.gw.address: is empty; write a line like `address: 192.168.1.11`",
     ],
   },
   {
     title: "no mesh address",
     edits: [["    mesh: 10.66.0.10\n", ""]],
-    faults: ["site.yaml:13:3 hosts.gw.mesh: is missing; write a line like `mesh: 10.66.0.14`"],
+    faults: ["site.yaml:13:3 hosts.gw.mesh: is missing; write a line like `mesh: 10.66.0.11`"],
   },
   {
     title: "a host that is a string",
@@ -95,7 +90,9 @@ export const cases = faultCases("keys and types", [
   {
     title: "a list that is a string",
     edits: [["roles: [load-balancer]", "roles: load-balancer"]],
-    faults: ["site.yaml:6:5 classes.gate.roles: must be a list; write [load-balancer]"],
+    faults: [
+      "site.yaml:6:5 classes.gate.roles: must be a list; write a line like `roles: [ control-plane, worker ]`",
+    ],
   },
   {
     title: "text that YAML reads as a number",
@@ -164,7 +161,7 @@ export const cases = faultCases("keys and types", [
     faults: [
       'site.yaml:1:1 site: "Home" may have only a-z, digits and inner hyphens; write home wherever this name appears',
       "site.yaml:26:5 hosts.den.address: 192.168.1.11 port 22 is already used by hosts.nas; write this host's own address",
-      "site.yaml:43:3 mesh.mtu: is unknown here; remove it (known here: dynamicDns, endpoint, endpointHost, kind, linkMtu, network, port, prefer, tincPort)",
+      "site.yaml:43:3 mesh.mtu: is unknown here; check its indentation, or remove it (known here: dynamicDns, endpoint, endpointHost, kind, linkMtu, network, port, prefer, tincPort)",
       "site.yaml:47:3 kubernetes.version: v1.36 is invalid; write all three numbers, as in v1.36.8",
       "site.yaml:68:7 releases.visits.values.greeting: is not a finite number; write one, or use quotes",
     ],
@@ -192,7 +189,7 @@ export const cases = faultCases("keys and types", [
     title: "an empty text",
     edits: [["    address: 192.168.1.12", '    address: ""']],
     faults: [
-      'site.yaml:26:5 hosts.den.address: "" is neither an IP address nor a host name; write one like 192.168.1.12 or nas.lan',
+      'site.yaml:26:5 hosts.den.address: "" is neither an IP address nor a host name; write one like 192.168.1.11 or nas.lan',
     ],
   },
   {

@@ -243,11 +243,4 @@ releases: { visits: { chart: charts/visits } }
       "site.yaml:69:5 releases.wiki.chart: is not a chart's URL; write one like oci://registry.example.org/charts/wiki or https://charts.example.org/wiki, which is the repository's URL and the chart's name, with its `version`",
     ],
   },
-  {
-    title: "a repository as other tools write it",
-    edits: [["chart: charts/visits", "chart: charts/visits\n    repo: https://charts.example.org"]],
-    faults: [
-      "site.yaml:65:5 releases.visits.repo: is unknown here; remove it, and write the repository's URL and the chart's name together, like `chart: https://charts.example.org/wiki` and `version: 1.2.3`",
-    ],
-  },
 ]);

@@ -11,7 +11,7 @@ export const cases = faultCases("slips of YAML", [
     title: "a bracket too many",
     edits: [[roles, `${roles}]`]],
     faults: [
-      'site.yaml:6:27: not valid YAML: Unexpected flow-seq-end token in YAML stream: "]"; check the quotes, brackets and commas of this line',
+      'site.yaml:6:27: not valid YAML: Unexpected flow-seq-end token in YAML stream: "]"; check the indentation, quotes and brackets of this line and those above it',
     ],
   },
   {
@@ -32,14 +32,14 @@ export const cases = faultCases("slips of YAML", [
     title: "a first line that is indented",
     edits: [["site: home", "# the house\n site: home"]],
     faults: [
-      "site.yaml:2:1: this line is indented, but the keys after it are not; remove its leading spaces",
+      "site.yaml:3:1: not valid YAML: Unexpected scalar at node end; check the indentation, quotes and brackets of this line and those above it",
     ],
   },
   {
     title: "an apostrophe in quotes",
     edits: [["greeting: hello", "greeting: 'it's'"]],
     faults: [
-      "site.yaml:67:21: not valid YAML: Unexpected scalar at node end; check the quotes, brackets and commas of this line",
+      "site.yaml:67:21: not valid YAML: Unexpected scalar at node end; check the indentation, quotes and brackets of this line and those above it",
     ],
   },
   {

@@ -43,14 +43,14 @@ export const cases = faultCases("the text", [
     title: "an open bracket",
     edits: [["roles: [load-balancer]", "roles: [load-balancer"]],
     faults: [
-      "site.yaml:7:3: not valid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]; indent this line like its neighbours, and close every bracket above it",
+      "site.yaml:7:3: not valid YAML: Flow sequence in block collection must be sufficiently indented and end with a ]; check the indentation, quotes and brackets of this line and those above it",
     ],
   },
   {
     title: "a crooked indentation",
     edits: [["    mesh: 10.66.0.100", "    mesh: 10.66.0.100\n   x: 1"]],
     faults: [
-      "site.yaml:40:1: not valid YAML: All mapping items must start at the same column; indent this line like its neighbours, and close every bracket above it",
+      "site.yaml:40:1: not valid YAML: All mapping items must start at the same column; check the indentation, quotes and brackets of this line and those above it",
     ],
   },
   {
@@ -167,20 +167,22 @@ export const cases = faultCases("the text", [
   {
     title: "no space after a colon further in",
     edits: [["    mesh: 10.66.0.100", "    mesh:10.66.0.100"]],
-    faults: ["site.yaml:38:3 peers.laptop: must be a mapping; put a plain space after the colon"],
+    faults: [
+      "site.yaml:38:3 peers.laptop: must be a mapping; write its fields between { and } (mesh, behind)",
+    ],
   },
   {
     title: "two colons on a line",
     edits: [["site: home", "site: a: b"]],
     faults: [
-      "site.yaml:1:7: a second `name: value` begins on this line; put it on its own line, or put the value in quotes",
+      "site.yaml:1:7: a second `name: value` begins in this value; give it its own line, aligned with its neighbours, or put the value in quotes",
     ],
   },
   {
     title: "a value that begins with a sign of YAML's",
     edits: [["site: home", "site: @home"]],
     faults: [
-      "site.yaml:1:7: not valid YAML: Plain value cannot start with reserved character @; remove it, or put the value in quotes",
+      "site.yaml:1:7: a plain value cannot begin with this character; put the value in quotes",
     ],
   },
   {
@@ -198,7 +200,7 @@ export const cases = faultCases("the text", [
     title: "a line that is indented too far",
     edits: [["    mesh: 10.66.0.10\n", "      mesh: 10.66.0.10\n"]],
     faults: [
-      "site.yaml:15:14: the next line is read as part of this value; align it with this value's key",
+      "site.yaml:15:14: a second `name: value` begins in this value; give it its own line, aligned with its neighbours, or put the value in quotes",
     ],
   },
 ]);

@@ -1,6 +1,5 @@
 import { layers } from "#components/layers";
 import type { ChartPlace } from "#inventory/validate/contract";
-import type { Fault } from "#inventory/fault";
 import { InventoryError } from "#inventory/inventory-error";
 import { type Examination, examine, readSite } from "#inventory/read";
 import { type Edit, edited, faultsOf } from "./base";
@@ -67,10 +66,4 @@ export function examined(text: string): Pick<Examination, "faults" | "warnings">
     if (!(error instanceof InventoryError)) throw error;
     return { faults: error.faults, warnings: [] };
   }
-}
-
-/** The same in one list. */
-export function answerTo(text: string): readonly Fault[] {
-  const { faults, warnings } = examined(text);
-  return [...faults, ...warnings];
 }

@@ -1,5 +1,6 @@
 import type { Document } from "yaml";
 import { isMap, isSeq, parseDocument, stringify, type YAMLMap } from "yaml";
+import { layers } from "#components/layers";
 import type { Path } from "#inventory/fault";
 import { inventoryJsonSchema, type JsonSchema } from "#inventory/json-schema";
 import { stackDocument } from "../../support/stacks";
@@ -37,7 +38,7 @@ export function mutationsOf(stack: string): Mutation[] {
   const set = (path: Path, value: unknown) => (document: Document) =>
     document.setIn(path, document.createNode(value));
 
-  walk(data, inventoryJsonSchema(), [], (path, value, schema, required) => {
+  walk(data, inventoryJsonSchema(layers), [], (path, value, schema, required) => {
     const key = path.at(-1)!;
     if (typeof key === "string" && schema.known) {
       add("misspelt", path, rename(path, slip(key)), [...path.slice(0, -1), slip(key)], key);

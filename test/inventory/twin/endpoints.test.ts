@@ -67,7 +67,7 @@ function fieldsOf(schema: JsonSchema, path: readonly string[] = []): string[] {
 
 test("every field of the inventory has a decision in fields.yaml", () =>
   expect(Object.values(decided).flat().sort()).toEqual(
-    [...new Set(fieldsOf(inventoryJsonSchema()))].sort(),
+    [...new Set(fieldsOf(inventoryJsonSchema(layers)))].sort(),
   ));
 
 test("every field that is listed as replaced or dropped is so in a twin", () => {

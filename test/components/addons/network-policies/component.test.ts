@@ -1,9 +1,9 @@
 /** Which resources the option adds, and in which order. */
 import { expect, test } from "vitest";
+import { lockFaults } from "#components/site/prerequisites";
 import { difference } from "#test/support/graph";
 import { catalogue } from "#artifacts/catalogue";
 import { isUsedBy } from "#artifacts/stated";
-import { lockFaults } from "#components/site/validate-lock";
 import { everyArtifact } from "#test/support/artifacts";
 import { recordingOf, siteOf } from "#test/support/stacks";
 import { image, inventory } from "./inventory";

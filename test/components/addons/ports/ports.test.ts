@@ -11,6 +11,7 @@ import { Ports } from "#components/addons/ports/ports";
 import { deadEndFindings } from "#components/addons/ports/validate-containers";
 import { layers } from "#components/layers";
 import { draftOf } from "#inventory/draft";
+import { inventorySchema } from "#inventory/schema/inventory";
 import type { Site } from "#inventory/site";
 import { twinServices } from "#lab/twin/service-addresses";
 import { everyArtifact } from "#test/support/artifacts";
@@ -105,9 +106,11 @@ test.each([
     ["app is not a container of this release; write one like `atAddress: [db]`"],
   ],
 ])("the ports of images are validated in the inventory (%#)", (app, reasons) =>
-  expect(deadEndFindings(draftOf({ releases: { app } }, [])).map(({ reason }) => reason)).toEqual(
-    reasons,
-  ),
+  expect(
+    deadEndFindings(draftOf(inventorySchema(layers), { releases: { app } }, [])).map(
+      ({ reason }) => reason,
+    ),
+  ).toEqual(reasons),
 );
 
 test("only nodes at home announce, and no chart gets a release's address by chance", () => {

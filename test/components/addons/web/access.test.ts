@@ -1,10 +1,10 @@
 /** Private web apps and logins. test/lab/web/access.test.ts has the real Traefik and HAProxy. */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { userPasswordFaults } from "#components/addons/web/validate";
 import { planListeners } from "#components/loadbalancer/plan";
 import { renderBalancer } from "#components/loadbalancer/render";
 import { fingerprintOf } from "#components/migrations/digests";
-import { userPasswordFaults } from "#components/addons/web/login";
 import { planWeb } from "#components/addons/web/plan";
 import { renderExemptIngress, renderIngress } from "#components/addons/web/render";
 import { exemptPattern, renderLogin } from "#components/addons/web/render-access";

@@ -3,7 +3,7 @@
  * options and serves them is shown in test/lab/web/web.test.ts.
  */
 import { expect, test } from "vitest";
-import { webApps } from "#components/site/health/topics/web-apps";
+import { webAppsTopic } from "#components/addons/web/health/web-apps";
 import { planListeners } from "#components/loadbalancer/plan";
 import { renderBalancer } from "#components/loadbalancer/render";
 import { planProbes } from "#components/addons/monitoring/plan";
@@ -71,7 +71,7 @@ test.each([
   expect(planWeb(changed)!.front).toBe((isUsed ? tainted : second!).address);
   const targets = planProbes(changed).map(({ parameters }) => parameters["target"]);
   expect(targets.includes("https://10.9.8.21:443/")).toBe(isUsed);
-  expect(JSON.stringify(webApps.questions(changed, tainted)).includes(page.host)).toBe(isUsed);
+  expect(JSON.stringify(webAppsTopic.questions(changed, tainted)).includes(page.host)).toBe(isUsed);
 });
 
 test.each([

@@ -11,9 +11,9 @@ import {
   newestOfRelease,
   repositoryProblems,
   repositoryQuestions,
-} from "#commands/status/topics/backup-repositories";
+} from "#components/data/backups/health/repositories";
 import { serverScript } from "#components/data/backups/live/server";
-import type { Survey } from "#components/site/health/topic";
+import type { Survey } from "#components/common/health-topic";
 import { access } from "#test/provider/support/world";
 import { has } from "#test/support/prerequisites";
 import { borgSite } from "./support/borg-site";

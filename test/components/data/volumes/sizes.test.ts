@@ -2,8 +2,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
-import { statusScript } from "#commands/status/script";
-import { parseSizes } from "#commands/status/volume-list";
+import { parseSizes, volumesScript } from "#components/data/volumes/health/volume-list";
 import { renderAlerts } from "#components/addons/monitoring/alerts";
 import { renderSizesScript } from "#components/data/volumes/sizes/render";
 import { accessOf } from "#provider/access";
@@ -46,7 +45,7 @@ function hostWith(claims = "") {
       ),
     record: () => sh(script),
     ask: async (name: string, vars = {}) =>
-      (await host.probe(accessOf(node), { text: statusScript(name), vars })).facts,
+      (await host.probe(accessOf(node), { text: volumesScript(name), vars })).facts,
   };
 }
 

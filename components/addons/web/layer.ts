@@ -1,0 +1,30 @@
+import type { Layer } from "../../layer";
+import { authorityDescribers, webDescribers } from "./describe";
+import { dnsVariablesIn } from "./dns-variables";
+import { certificatesTopic } from "./health/certificates";
+import { ingressesTopic } from "./health/ingresses";
+import { webAppsTopic } from "./health/web-apps";
+import { dnsVariableFaults, webArtifactFaults } from "./plan";
+import { prepareWeb } from "./prepare";
+import { webSection } from "./schema";
+import { userPasswordFaults, webFindings, webListeners } from "./validate";
+
+export const webLayer: Layer = {
+  section: webSection,
+  findings: webFindings,
+  listeners: webListeners,
+  preparation: prepareWeb,
+  secrets: {
+    "webPassword.USER": "Password of one of [`web.users`](web.md#a-login).",
+    "lego:VARIABLE":
+      "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",
+  },
+  secretFaults: (site, secrets) => [
+    ...userPasswordFaults(site, secrets),
+    ...dnsVariableFaults(site, Object.keys(dnsVariablesIn(secrets))),
+  ],
+  downloadFaults: webArtifactFaults,
+  describers: { "croft:web:PageAuthority": authorityDescribers, "croft:web:Web": webDescribers },
+  health: { pages: webAppsTopic },
+  status: { cluster: ingressesTopic, certificates: certificatesTopic },
+};
