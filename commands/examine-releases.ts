@@ -1,8 +1,8 @@
 /** For `status` and `ps`: why releases do not work, as a run would say it. */
 import { setTimeout as pause } from "node:timers/promises";
 import { type Examination, TIMEOUT_SECONDS } from "../components/common/health-topic";
+import { SshApi } from "../components/kubernetes";
 import {
-  Cluster,
   diagnosePods,
   lastLogLines,
   latestPods,
@@ -31,7 +31,7 @@ export async function examineReleases(
   const releases = site.releases.filter(({ name }) => names.includes(name)).slice(0, maxExamined);
   if (releases.length === 0 || members.length === 0) return examinations;
   await withSession(env, (session) => {
-    const reaching = Cluster.through(session, members);
+    const reaching = SshApi.through(session, members);
     const all = releases.map(async (release) =>
       examinations.set(
         release.name,
@@ -45,20 +45,20 @@ export async function examineReleases(
 }
 
 async function examine(
-  { get, text, session }: Cluster,
+  api: SshApi,
   site: Site,
   release: Release,
   nodes: readonly HostAccess[],
 ): Promise<Examination> {
   const named = { release: release.name, namespace: release.namespace };
-  const pods = await latestPods(get, named);
-  const secrets = await liveSecretsOf(get, site, release, pods);
+  const pods = await latestPods(api, named);
+  const secrets = await liveSecretsOf(api, site, release, pods);
   const examined = { ...named, isChart: release.programs === undefined, secrets };
   const diagnoses = await diagnosePods(
-    { get, text, hosts: { reader: session, nodes } },
+    { api, hosts: { reader: api.session, nodes } },
     examined,
     pods,
   );
   if (pods.length === 0) return { diagnoses, logs: undefined };
-  return { diagnoses, logs: diagnoses.length > 0 ? [] : await lastLogLines(text, pods, secrets) };
+  return { diagnoses, logs: diagnoses.length > 0 ? [] : await lastLogLines(api, pods, secrets) };
 }

@@ -1,7 +1,7 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { planReleaseBackups } from "../../components/data/backups";
 import { missingBuilds } from "../../components/addons/builds";
-import { fieldsOf } from "../../components/kubernetes";
+import { applyAll, fieldsOf, SshApi } from "../../components/kubernetes";
 import {
   backupsOfRelease,
   chosen,
@@ -18,7 +18,6 @@ import {
 } from "../../components/data/recovery";
 import { hasStalled, runWatched } from "../../components/data/lifecycle";
 import {
-  Cluster,
   describeVersions,
   imageFaults,
   imagesOf,
@@ -95,7 +94,7 @@ async function drillBackup(
       `${name} has no backup yet; make one with \`${command("backup", `--release ${name} --stack ${args.stack}`)}\``,
     );
   const backup = chosen(name, archives, args.at);
-  const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
+  const cluster = await SshApi.through(session, withRole(site, "control-plane").map(accessOf));
   const original = await readOriginal(cluster, release, sources, context);
   const places = await destinationsOf(release, backup.by.host, args.stack, context);
 
@@ -106,7 +105,7 @@ async function drillBackup(
   const what = changes.length === 0 ? "with its present versions" : `with ${changes.join(", ")}`;
   say(`A copy of ${name} starts on the backup of ${backup.time}, ${what}.`);
   await removeCopy(cluster, name, places, context);
-  if (await cluster.get(`/api/v1/namespaces/${namespace}`, "application/json"))
+  if (await cluster.get(`/api/v1/namespaces/${namespace}`))
     throw new UsageError(
       `the drill needs the namespace ${namespace}, which is in use; move what it has elsewhere, and delete it`,
     );
@@ -171,13 +170,13 @@ async function drillBackup(
 
 /** What the copy takes from the installed release, so that a drill needs no passphrase. @throws UsageError */
 async function readOriginal(
-  cluster: Cluster,
+  cluster: SshApi,
   release: Release,
   sources: ArtifactSources,
   { site }: SiteContext,
 ) {
   const { name, namespace } = release;
-  const newest = await newestRevision(cluster.get, { release: name, namespace });
+  const newest = await newestRevision(cluster, { release: name, namespace });
   if (newest === undefined)
     throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const values = renderContainers(release.programs!, renderContextOf(site, sources));
@@ -189,15 +188,14 @@ async function readOriginal(
         "apply that edit with `npx croft up` first, without the new images",
     );
   const path = `/api/v1/namespaces/${namespace}/secrets/${pullSecretOf(name)}`;
-  const logins = (await cluster.get(path, "application/json")) as
-    { data: Copy["logins"] } | undefined;
+  const logins = await cluster.get<{ data: Copy["logins"] }>(path);
   const changes = describeVersions(versionsIn(newest), imagesOf(values));
   return { secrets, logins: logins?.data, changes };
 }
 
 /** @returns why the copy does not work; undefined if it does */
 async function tryCopy(
-  cluster: Cluster,
+  cluster: SshApi,
   release: Release,
   restored: readonly Destination[],
   {
@@ -233,28 +231,31 @@ async function tryCopy(
     folders: [...folders.values()],
   });
   const pods = objects.filter((object) => fieldsOf(object)["kind"] === "Pod");
-  await cluster.apply(objects.filter((object) => !pods.includes(object)));
+  await applyAll(
+    cluster,
+    objects.filter((object) => !pods.includes(object)),
+  );
   try {
     await convertCopy(cluster, release, values, recorded, context);
   } catch (error) {
     return (error as Error).message;
   }
-  await cluster.apply(pods);
+  await applyAll(cluster, pods);
   const masked = Object.values(secrets);
   const failure =
     (await connectPods(cluster, copy)) ??
-    (await awaitPods(cluster, copy, context)) ??
+    (await awaitPods(cluster, copy, pods, masked, context)) ??
     (await askCopy(cluster, copy, context)) ??
     (await runChecks(cluster, copy, masked, context));
   if (failure !== undefined)
-    for (const line of await lastLogLines(cluster.text, await podsOf(cluster, copy), masked))
+    for (const line of await lastLogLines(cluster, await podsOf(cluster, copy), masked))
       say(`  ${line}`);
   return failure;
 }
 
 /** Also what an interrupted drill has left. */
 async function removeCopy(
-  { session, access }: Cluster,
+  { session, access }: SshApi,
   release: string,
   places: readonly Destination[],
   context: SiteContext,

@@ -1,6 +1,6 @@
+import type { SshApi } from "../../components/kubernetes";
 import {
   checkConversion,
-  type Cluster,
   databasesIn,
   majorOf,
   perform,
@@ -17,7 +17,7 @@ import { scratchNamespace } from "./plan";
  * @param values of the copy @param recorded by the backup @throws Error with the cause of a failure
  */
 export async function convertCopy(
-  cluster: Cluster,
+  cluster: SshApi,
   { name: release, namespace }: Release,
   values: Values,
   recorded: Versions,

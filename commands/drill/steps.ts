@@ -1,16 +1,22 @@
 import { backupConstants } from "../../components/data/backups";
-import { isReady, nodeConstants, type Pod, troubleOf } from "../../components/kubernetes";
+import type {
+  KubernetesApi,
+  SshApi} from "../../components/kubernetes";
+import {
+  nodeConstants,
+  type Pod,
+  troubleOf,
+} from "../../components/kubernetes";
 import { runStep } from "../../components/data/lifecycle";
 import {
   awaitWebApps,
   backendsOf,
-  type Cluster,
   describeResponse,
   isAnswer,
-  itemsAt,
   quotableLines,
+  reasonsNotReady,
   type Release,
-  SlowImages,
+  type Released,
 } from "../../components/releases";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
@@ -28,16 +34,11 @@ export const drillScript = shellScripts(__dirname, "drill.sh", {
 
 type CopyPod = Pod & { readonly status?: { readonly podIPs?: readonly { readonly ip: string }[] } };
 
-export const podsOf = ({ get }: Cluster, { namespace }: Release) =>
-  itemsAt<CopyPod>(get, `/api/v1/namespaces/${namespace}/pods`);
+export const podsOf = (api: KubernetesApi, { namespace }: Release) =>
+  api.list<CopyPod>(`/api/v1/namespaces/${namespace}/pods`);
 
 /** As long as Helm waits. */
 const readySeconds = 300;
-/** A container without a probe is ready until it crashes. */
-const steadySeconds = 10;
-/** By then it has had well over a minute. */
-const maxRestarts = 4;
-
 const describePods = (pods: readonly Pod[]) =>
   pods.map((pod) => `pod ${pod.metadata.name}: ${troubleOf(pod)}`).join("; ");
 
@@ -45,7 +46,7 @@ const describePods = (pods: readonly Pod[]) =>
  * Tells the firewalls of the pods about each other, which lets their containers start.
  * @returns why that has failed, like the steps below
  */
-export async function connectPods(cluster: Cluster, copy: Release): Promise<string | undefined> {
+export async function connectPods(cluster: SshApi, copy: Release): Promise<string | undefined> {
   const { session, access } = cluster;
   let pods: readonly CopyPod[] = [];
   const withoutAddress = () => pods.filter(({ status }) => !status?.podIPs?.length);
@@ -61,37 +62,30 @@ export async function connectPods(cluster: Cluster, copy: Release): Promise<stri
   return undefined;
 }
 
-/** Whether waiting is unlikely to help a pod, unless it waits for another one. */
-function isStuck({ status = {} }: Pod): boolean {
-  const { initContainerStatuses = [], containerStatuses = [] } = status;
-  return [...initContainerStatuses, ...containerStatuses].some(
-    ({ restartCount = 0, state }) =>
-      restartCount >= maxRestarts ||
-      /^(ImagePullBackOff|ErrImageNeverPull)$/.test(state.waiting?.reason ?? ""),
-  );
+/** @param secrets are masked */
+export async function awaitPods(
+  cluster: SshApi,
+  copy: Release,
+  pods: readonly object[],
+  secrets: readonly string[],
+  { site, say }: SiteContext,
+) {
+  const objects = pods as readonly Released[];
+  const [reason] = await reasonsNotReady(cluster, site, copy, { objects, secrets });
+  if (reason === undefined) say("  All pods are ready.");
+  return reason && `the copy of ${reason}`;
 }
 
-export async function awaitPods(cluster: Cluster, copy: Release, { say }: SiteContext) {
-  let unready: Pod[] = [];
-  let since = Date.now();
-  const check = async () => {
-    unready = (await podsOf(cluster, copy)).filter((pod) => !isReady(pod));
-    if (unready.length === 0) return Date.now() - since > steadySeconds * 1000;
-    since = Date.now();
-    return unready.every(isStuck);
-  };
-  const images = new SlowImages(copy.namespace, readySeconds, (text) => say(`  ${text}`), 30);
-  while (!(await pollUntil(cluster.session, readySeconds, check, 3)))
-    if (!(await images.shouldRetry(cluster.get))) break;
-  if (unready.length > 0) return `the copy is not ready: ${describePods(unready)}`;
-  say("  All pods are ready.");
-  return undefined;
-}
-
-export async function askCopy(cluster: Cluster, copy: Release, { site, say }: SiteContext) {
+export async function askCopy(cluster: SshApi, copy: Release, { site, say }: SiteContext) {
   if (copy.pages.length > 0) say("Asking the copy's web app.");
   const workers = withRole(site, "worker").map(accessOf);
-  const responses = await awaitWebApps(cluster, workers, copy.namespace, backendsOf(site, copy));
+  const responses = await awaitWebApps(
+    cluster.session,
+    cluster,
+    workers,
+    copy.namespace,
+    backendsOf(site, copy),
+  );
   for (const response of responses.filter(isAnswer))
     say(`  The copy of ${describeResponse(response)}.`);
   const failing = responses.filter((response) => !isAnswer(response)).map(describeResponse);
@@ -100,7 +94,7 @@ export async function askCopy(cluster: Cluster, copy: Release, { site, say }: Si
 
 /** @param secrets are masked */
 export async function runChecks(
-  { session, access }: Cluster,
+  { session, access }: SshApi,
   { name, namespace, programs }: Release,
   secrets: readonly string[],
   { site, say }: SiteContext,

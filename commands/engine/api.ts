@@ -1,4 +1,4 @@
-import { withApi } from "../../components/releases";
+import { withApi } from "../../components/kubernetes";
 import type { Workspace } from "../pulumi-cli";
 import { exportWithSecrets, resourcesIn } from "../stack-state";
 
@@ -15,7 +15,7 @@ export async function apiOutage(stack: string, workspace: Workspace): Promise<st
   const input = provider?.inputs?.["kubeconfig"] as string | { plaintext: string } | undefined;
   if (input === undefined) return undefined;
   const kubeconfig = typeof input === "string" ? input : (JSON.parse(input.plaintext) as string);
-  return withApi(kubeconfig, (api) => api.request({ method: "GET", path: "/api" })).then(
+  return withApi(kubeconfig, (api) => api.get("/api")).then(
     () => undefined,
     ({ message }: Error) => message,
   );

@@ -1,27 +1,4 @@
 /** Pulumi's options that limit a run to some resources. */
-import {
-  chartClaims,
-  localVolumes,
-  planLocalVolumes,
-  planVolumes,
-} from "../../components/data/volumes";
-import type { Site } from "../../inventory/site";
-
-/** The resource that records where the volumes of releases are. */
-export const guardTarget = "**:ReleaseData::releases";
-
-/** What provides the volumes. Pulumi would delete an undeclared one only together with all releases, which depend on it. */
-export const volumeTargets = (site: Site) => [
-  ...(planLocalVolumes(site) ? ["**:LocalVolumes::volumes"] : []),
-  ...(localVolumes(site).some(({ disk }) => disk) ? ["**:DiskLinks::releases"] : []),
-  ...(chartClaims(site).some(({ location }) => location)
-    ? ["**:ChartVolumes::releases", ...(planVolumes(site) ? ["**:ConfigMap::volumes"] : [])]
-    : []),
-];
-
-/** A release, its network policies, and the Services of its ports, which have a hash of the release. */
-export const releaseTargets = (name: string) =>
-  ["releases", "ports", "policies"].map((layer) => `**::${layer}-${name}`);
 
 /**
  * A targeted run keeps an undeclared resource by writing it to the state before the first resource that depended on it. In parallel,

@@ -1,8 +1,7 @@
 /** What the cluster knows about the releases before a replacement. */
-import { controlPlaneStatuses } from "../../components/kubernetes";
+import { controlPlaneStatuses, SshApi } from "../../components/kubernetes";
 import { runStep } from "../../components/data/lifecycle";
 import {
-  Cluster,
   newestRevision,
   phaseOf,
   progressOf,
@@ -18,13 +17,13 @@ import type { Replacement } from "./journal";
 export async function answeringCluster({
   site,
   session,
-}: SiteContext): Promise<Cluster | undefined> {
+}: SiteContext): Promise<SshApi | undefined> {
   const { found } = await controlPlaneStatuses(
     session,
     withRole(site, "control-plane").map(accessOf),
   );
   const access = found.find(({ member, ready }) => member && ready)?.access;
-  return access && new Cluster(session, access);
+  return access && new SshApi(session, access);
 }
 
 /** Unlike the state, it knows whether a failed upgrade has touched the data. Empty if it does not answer. */
@@ -39,8 +38,8 @@ export async function surveyReleases(
   for (const { name, namespace } of releases) {
     const named = { release: name, namespace };
     const [newest, progress] = await Promise.all([
-      newestRevision(cluster.get, named),
-      progressOf(cluster.get, named),
+      newestRevision(cluster, named),
+      progressOf(cluster, named),
     ]);
     if (newest === undefined) continue;
     const phase = phaseOf(progress, newest);

@@ -1,8 +1,8 @@
 /** Finds out which versions releases have run and can run, and writes the chosen ones into the inventory. */
 import { buildersOf, planImages, tagsOn } from "../../components/addons/builds";
 import { releaseNamed } from "../../components/data/recovery";
+import { SshApi } from "../../components/kubernetes";
 import {
-  Cluster,
   progressOf,
   type Release,
   removeRecord,
@@ -126,7 +126,7 @@ async function revertedReleases(replacement: Replacement, stack: string, context
       : [];
   });
   if (reverted.length === 0) return [];
-  const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
+  const cluster = await SshApi.through(session, withRole(site, "control-plane").map(accessOf));
   return reverted.map((release) => ({ ...release, cluster }));
 }
 
@@ -137,7 +137,7 @@ export async function recordRestored(replacement: Replacement, stack: string, co
     stack,
     context,
   )) {
-    const { images } = await progressOf(cluster.get, named);
+    const { images } = await progressOf(cluster, named);
     await writeRecord(cluster, named, { from: versions, images, answered: [], restored: archive });
   }
 }

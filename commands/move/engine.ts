@@ -1,5 +1,6 @@
 import { loadArtifacts } from "../../artifacts/load";
 import { withBuiltTags } from "../../components/addons/builds";
+import { releaseNamed } from "../../components/data/recovery";
 import {
   chartMetadata,
   dataRefusals,
@@ -12,10 +13,10 @@ import {
   renderContextOf,
   versionsOf,
 } from "../../components/releases";
+import { guardTarget, releaseTargets, volumeTargets } from "../../components/site/partial-runs";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";
 import { previewOf } from "../engine/pulumi";
-import { guardTarget, releaseTargets, volumeTargets } from "../engine/selectors";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { checkVersions } from "./prepare";
@@ -37,7 +38,7 @@ export interface Engine {
 export function engineOf(stack: string, context: CommandContext & SiteContext): Engine {
   const targetsOf = (releases: readonly string[]) => [
     ...volumeTargets(context.site),
-    ...releases.flatMap(releaseTargets),
+    ...releases.flatMap((name) => releaseTargets(releaseNamed(context.site, name))),
   ];
   const refusal = (output: string) =>
     new UsageError(

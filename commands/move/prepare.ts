@@ -1,6 +1,6 @@
 import type { DataContext } from "../../components/data/lifecycle";
+import { SshApi } from "../../components/kubernetes";
 import {
-  Cluster,
   type Declared,
   differingKeys,
   imageNodes,
@@ -25,12 +25,12 @@ export async function checkVersions(
   { site, session, say }: DataContext,
 ): Promise<() => Promise<void>> {
   const named = { release: name, namespace };
-  const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
-  const newest = await newestRevision(cluster.get, named);
+  const cluster = await SshApi.through(session, withRole(site, "control-plane").map(accessOf));
+  const newest = await newestRevision(cluster, named);
   if (newest === undefined) return () => Promise.resolve();
   const { values, versions } = declared;
   const changed = differingKeys(
-    phaseOf(await progressOf(cluster.get, named), newest).versions,
+    phaseOf(await progressOf(cluster, named), newest).versions,
     versions,
   );
   if (changed.length > 0)

@@ -1,15 +1,17 @@
 import { missingBuilds } from "../../components/addons/builds";
 import type { Release, Versions } from "../../components/releases";
+import {
+  guardTarget,
+  releaseTargets,
+  routerTargets,
+  routeTargets,
+  serverTarget,
+  volumeTargets,
+} from "../../components/site/partial-runs";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";
 import { previewOf } from "../engine/pulumi";
-import {
-  buildOnly,
-  guardTarget,
-  releaseTargets,
-  untargetedDeletions,
-  volumeTargets,
-} from "../engine/selectors";
+import { buildOnly, untargetedDeletions } from "../engine/selectors";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { projectVersions, type WriteVersions } from "./versions";
@@ -32,15 +34,6 @@ export interface Project {
   applyRoutes(release: Release): Promise<void>;
 }
 
-/** Its Ingresses with their certificates, and its servers in the load balancers. No release has a dot or a blank in its name. */
-const routeTargets = ({ name }: Release) => [
-  ...["", ".*", " exempt"].map((rest) => `**::web-${name}${rest}`),
-  `**:Server::*.release-${name}.*`,
-];
-
-/** What the routes of all releases share: Traefik with its middlewares and logins, the load balancers, and the firewalls. */
-const sharedTargets = ["**::web", "**::web.*", "**::balancer-*", "**:Firewall::*"];
-
 export function projectOf(stack: string, context: CommandContext & SiteContext): Project {
   const { session, say } = context;
   const { site, sources, declared, prepare } = projectVersions(stack, context);
@@ -50,12 +43,11 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
   const up = (targets: readonly string[]) => converge({ stack, scope: { targets } }, context);
   /** They depend on the release, so they cannot wait for the other routes. */
   let removedRoutes: string[] = [];
-  const targetsOf = ({ name }: Release) => [
+  const targetsOf = (release: Release) => [
     guardTarget,
     ...volumeTargets(site),
     ...removedRoutes,
-    "**:KeptImages::*",
-    ...releaseTargets(name),
+    ...releaseTargets(release),
   ];
 
   return {
@@ -90,10 +82,11 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
     },
 
     async applyRoutes(release) {
+      const routes = [...routeTargets(release), serverTarget(release)];
       // The shared resources may have other pending edits, so they are left alone unless this release needs them.
-      if ((await preview(routeTargets(release), ["--expect-no-changes"])).succeeded) return;
+      if ((await preview(routes, ["--expect-no-changes"])).succeeded) return;
       say(`Updating the routes and ports of ${release.name}.`);
-      const { succeeded, output } = await up([...routeTargets(release), ...sharedTargets]);
+      const { succeeded, output } = await up([...routes, ...routerTargets]);
       if (!succeeded)
         throw new Error(
           `${output}\n${release.name} runs its old versions again, but its routes are not updated. Run \`npx croft up --stack ${stack}\` for them.`,

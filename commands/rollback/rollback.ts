@@ -13,10 +13,10 @@ import {
   unpack,
   withLease,
 } from "../../components/data/recovery";
+import { SshApi } from "../../components/kubernetes";
 import {
   awaitWebApps,
   backendsOf,
-  Cluster,
   describeResponse,
   describeVersions,
   halfRestored,
@@ -101,12 +101,12 @@ async function restoreAndRevert(
       `the backup of ${backup.time} does not say which versions ${name} ran; \`${restoreIt}\` brings back its data alone`,
     );
 
-  const cluster = await Cluster.through(session, withRole(site, "control-plane").map(accessOf));
-  const newest = await newestRevision(cluster.get, named);
+  const cluster = await SshApi.through(session, withRole(site, "control-plane").map(accessOf));
+  const newest = await newestRevision(cluster, named);
   if (newest === undefined)
     throw new UsageError(`${name} is not installed; run \`npx croft up\` first`);
   const running = versionsIn(newest);
-  const progress = await progressOf(cluster.get, named);
+  const progress = await progressOf(cluster, named);
   const { record, images } = progress;
   const phase = phaseOf(progress, newest);
   // Run twice, it must not set aside what was written after the first time.
@@ -218,9 +218,10 @@ function announceVersions(
   say(`  Other settings of ${name} stay as the inventory has them now, and are applied too.`);
 }
 
-async function reportWebApps(release: Release, cluster: Cluster, { site, say }: SiteContext) {
+async function reportWebApps(release: Release, cluster: SshApi, { site, say }: SiteContext) {
   const workers = withRole(site, "worker").map(accessOf);
   const responses = await awaitWebApps(
+    cluster.session,
     cluster,
     workers,
     release.namespace,

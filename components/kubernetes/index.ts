@@ -7,3 +7,6 @@ export { longestStopSeconds } from "./live/pods/stopping";
 export { nodeConstants } from "./live/shell";
 export { siteStopSeconds } from "./plan";
 export { leastFreeGibibytes } from "./render-kubeadm";
+export { SshApi } from "./live/api/ssh";
+export { applyAll, KubernetesApi } from "./live/api/api";
+export { withApi } from "./live/api/https";

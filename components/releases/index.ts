@@ -34,10 +34,8 @@ export { sharedWriterWarnings } from "./data/shared-writers";
 export { diagnosePods, latestPods, renderDiagnoses } from "./diagnosis/diagnose";
 export { liveSecretsOf } from "./diagnosis/live-secrets";
 export { lastLogLines, quotableLines } from "./diagnosis/logs";
-export { SlowImages } from "./install/slow-images";
 export { newestRevision } from "./live/record";
 export { keep, readKept } from "./live/chart/secrets";
-export { withApi } from "./live/with-api";
 export { namedReleasesVariable } from "./named-releases";
 export { renderContainers } from "./render";
 export { filled, literally, type Values } from "./render/values";
@@ -63,7 +61,6 @@ export {
   seedSetting,
   withSecrets,
 } from "./secrets/secrets";
-export { Cluster, itemsAt } from "./upgrade/cluster";
 export { pullImages } from "./upgrade/images";
 export type { Declared } from "./upgrade/inspect";
 export { isUpgrading, phaseOf } from "./upgrade/phase";
@@ -90,5 +87,7 @@ export {
   type Versions,
   versionsOf,
 } from "./upgrade/versions";
-export { awaitWebApps, describeResponse, isAnswer } from "./upgrade/web-apps";
+export { awaitWebApps, describeResponse, isAnswer } from "./readiness/web-apps";
 export { privateKey } from "./validate/secrets";
+export type { Released } from "./live/manifest";
+export { reasonsNotReady } from "./readiness/await-ready";

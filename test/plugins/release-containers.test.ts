@@ -1,6 +1,6 @@
 /** What was added to the containers of a release from images, with Croft's own chart, Helm and a real API server. No pod runs. */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
-import { KubernetesApi } from "../../components/kubernetes/live/api/api";
+import { HttpsApi } from "../../components/kubernetes/live/api/https";
 import { credentialsOf } from "../../components/kubernetes/live/api/kubeconfig";
 import { renderContextOf } from "../../components/releases/artifacts";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
@@ -43,12 +43,12 @@ function declared(fields: object = {}) {
 
 describe.runIf(has("controlPlane"))("the containers of a release from images", () => {
   let site: ReleaseSite;
-  let api: KubernetesApi;
+  let api: HttpsApi;
   const first = declared();
 
   beforeAll(async () => {
     site = await ReleaseSite.start();
-    api = new KubernetesApi(credentialsOf(site.inputs.kubeconfig));
+    api = new HttpsApi(credentialsOf(site.inputs.kubeconfig));
   });
   afterEach(() => site.uninstall());
   afterAll(async () => {

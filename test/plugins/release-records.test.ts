@@ -4,9 +4,9 @@
  */
 import { createServer, type AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import type { Get } from "../../components/kubernetes/live/api/helm-records";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
 import { lastDeployed, recordData } from "../../components/releases/live/record";
+import { CannedApi } from "../components/kubernetes/canned-api";
 import { FakeSession } from "../components/kubernetes/fake-session";
 import { freePorts } from "../support/free-ports";
 import { at, namespace, ReleaseSite } from "./support/release-site";
@@ -154,8 +154,8 @@ describe.runIf(has("controlPlane"))("the API and the records of a release", () =
   test("an unfinished revision is the only difference, and becomes a failed one; without a record there is no release", async () => {
     await site.remove(at.service);
     expect(await site.seen()).toEqual({ "Service web/hi": "missing" });
-    const get: Get = (path) => site.plane.request("GET", path);
-    const deployed = await lastDeployed(get, namespace, "hi");
+    const api = new CannedApi(({ path }) => site.plane.request("GET", path));
+    const deployed = await lastDeployed(api, namespace, "hi");
     const status = "pending-upgrade";
     await site.plane.request("POST", `/api/v1/namespaces/${namespace}/secrets`, {
       metadata: {

@@ -1,3 +1,5 @@
+import { applyAll } from "../../kubernetes/live/api/api";
+import { SshApi } from "../../kubernetes/live/api/ssh";
 import { secretsPlaceOf } from "../../releases/charts/plan";
 import { lastDeployed, recordData } from "../../releases/live/record";
 import {
@@ -10,7 +12,6 @@ import {
   secretsFileName,
   unkept,
 } from "../../releases/live/chart/secrets";
-import { Cluster } from "../../releases/upgrade/cluster";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../lifecycle/context";
 import { fileIn } from "./contents";
@@ -38,11 +39,11 @@ export async function restoreSecrets(
   if (Object.keys(secrets).length === 0) return;
   const { session, site } = context;
   const { name, namespace } = release;
-  const cluster = new Cluster(session, (await controlPlane(context))!);
+  const cluster = new SshApi(session, (await controlPlane(context))!);
   const keys = Object.fromEntries(
     Object.entries(secrets).map(([secret, data]) => [secret, Object.keys(data)]),
   );
-  const live = await liveSecrets(cluster.get, namespace, keys);
+  const live = await liveSecrets(cluster, namespace, keys);
   const differing = unkept(secrets, live).filter((secret) => secret in live);
   const place = secretsPlaceOf(site, release)!;
   // The present ones belong to the data that the restore sets aside.
@@ -55,15 +56,18 @@ export async function restoreSecrets(
     metadata: { name, namespace },
     data,
   });
-  const stored = await lastDeployed(cluster.get, namespace, name);
+  const stored = await lastDeployed(cluster, namespace, name);
   if (stored !== undefined) {
     const manifest = manifestWith(stored.manifest, secrets, { release: name, namespace });
-    await cluster.apply([
+    await applyAll(cluster, [
       secretOf(
         `sh.helm.release.v1.${name}.v${stored.version}`,
         recordData({ ...stored, manifest }),
       ),
     ]);
   }
-  await cluster.apply(differing.map((secret) => secretOf(secret, secrets[secret])));
+  await applyAll(
+    cluster,
+    differing.map((secret) => secretOf(secret, secrets[secret])),
+  );
 }

@@ -1,8 +1,10 @@
 import { withRole } from "#inventory/site";
 import { UsageError } from "#inventory/usage-error";
 import { accessOf, type HostAccess } from "#provider/access";
+import { SshApi } from "../../kubernetes/live/api/ssh";
 import { controlPlaneStatuses, readyControlPlane } from "../../kubernetes/live/membership/members";
-import { Cluster } from "../../releases/upgrade/cluster";
+import { helmSecondsOf } from "../../releases/install/slow-images";
+import { reasonsNotReady } from "../../releases/readiness/await-ready";
 import { readRecord, unfinishedRollback } from "../../releases/upgrade/record";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../lifecycle/context";
@@ -17,13 +19,9 @@ export class LeasedRelease {
   constructor(
     readonly release: Release,
     private readonly operation: Operation | undefined,
-    private readonly say: DataContext["say"],
+    private readonly context: DataContext,
     private isHalfWritten: boolean,
   ) {}
-
-  private get timeoutSeconds(): number {
-    return this.release.timeoutSeconds ?? 300;
-  }
 
   /** Call this before the first change of its data. If the work fails afterwards, the release stays stopped. */
   beginChange(): void {
@@ -36,7 +34,8 @@ export class LeasedRelease {
    * @param volumes the names of those that no other pod may use either
    */
   async whileStopped(volumes: readonly string[], work: () => Promise<void>): Promise<void> {
-    const { operation, say } = this;
+    const { operation } = this;
+    const { say } = this.context;
     const { name, namespace, programs } = this.release;
     if (operation === undefined) return work();
     if (programs?.some(({ schedule }) => schedule !== undefined))
@@ -86,27 +85,27 @@ export class LeasedRelease {
       throw new UsageError(
         `an interrupted restore, move or import has left ${name} stopped, and its data may be half written; run that command again`,
       );
-    this.say(`Restarting ${name}. A container that hangs is killed after its stop timeout.`);
-    if (!(await this.operation?.step("restart", { seconds: this.timeoutSeconds })))
+    this.context.say(
+      `Restarting ${name}. A container that hangs is killed after its stop timeout.`,
+    );
+    if (!(await this.operation?.step("restart", { seconds: helmSecondsOf(this.release) })))
       throw new UsageError(
         `${name} has no running workload to restart; \`npx croft up\` starts what the inventory declares`,
       );
   }
 
   /**
-   * @param seconds the timeout; by default the same as Helm's
-   * @returns undefined once all its pods are ready, or else a sentence about those that are not
+   * @param seconds the timeout; by default the same as a run's
+   * @returns undefined once all its pods are ready, or else why they are not
    */
-  async awaitReady(seconds = this.timeoutSeconds): Promise<string | undefined> {
-    if (this.operation === undefined) return undefined;
-    const { name, namespace } = this.release;
-    this.say(`Waiting for ${name} to become ready.`);
-    const unready = await this.operation.step("await_ready", { seconds });
-    const first = unready[0]?.split(" ")[0]!.toLowerCase();
-    return (
-      first &&
-      `it is not ready after ${seconds} s: ${unready.join(", ")}. \`npx croft kubectl -- -n ${namespace} logs ${first}\` may say why`
-    );
+  async awaitReady(seconds?: number): Promise<string | undefined> {
+    const { operation, release, context } = this;
+    if (operation === undefined) return undefined;
+    context.say(`Waiting for ${release.name} to become ready.`);
+    const api = new SshApi(operation.session, (await controlPlane(context))!);
+    const [reason, ...details] = await reasonsNotReady(api, context.site, release, { seconds });
+    for (const line of details) context.say(`  ${line}`);
+    return reason;
   }
 }
 
@@ -122,7 +121,8 @@ export async function withLease<Context extends DataContext, T>(
 ): Promise<T> {
   const { site, session, say } = context;
   const access = await controlPlane(context);
-  if (access === undefined) return work(new LeasedRelease(release, undefined, say, false), context);
+  if (access === undefined)
+    return work(new LeasedRelease(release, undefined, context, false), context);
   const named = { release: release.name, namespace: release.namespace };
   const operation = await Operation.begin({
     ...{ ...named, name, session, access, say },
@@ -134,13 +134,13 @@ export async function withLease<Context extends DataContext, T>(
     const isHalfWritten = reasons.includes("command");
     if (isHalfWritten && name !== "rollback" && name !== "drill") {
       // Its data and its workloads may be of different versions.
-      const record = await readRecord(new Cluster(session, access).get, named);
+      const record = await readRecord(new SshApi(session, access), named);
       if (record?.restored !== undefined)
         throw new UsageError(unfinishedRollback(release.name, stack));
     }
     // What a killed backup has left must not stay stopped while this command prepares.
     if (reasons.length > 0 && !isHalfWritten) await operation.step("start", { reasons });
-    const leased = new LeasedRelease(release, operation, say, isHalfWritten);
+    const leased = new LeasedRelease(release, operation, context, isHalfWritten);
     return work(leased, { ...context, session: operation.session });
   });
 }

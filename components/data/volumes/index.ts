@@ -1,7 +1,6 @@
 /** What commands use of this layer. */
 export { databaseAt } from "./database-folders";
 export { isBackedUp, isInFolders } from "./backup-modes";
-export { chartClaims } from "./charts";
 export {
   findFolders,
   folderConstants,
@@ -32,11 +31,5 @@ export {
   volumesOf,
 } from "./model";
 export { type Place, placeAt, sharedFilesAt } from "./places";
-export {
-  hasVolumes,
-  planLocalVolumes,
-  planVolumes,
-  usesProvisioner,
-  volumesDirectory,
-} from "./plan";
+export { hasVolumes, planVolumes, usesProvisioner, volumesDirectory } from "./plan";
 export { nestedPathWarnings, writableFoldersOn, writablePathsOn } from "./writable";

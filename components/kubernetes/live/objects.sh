@@ -66,19 +66,6 @@ describe_pods() {
   done 2>/dev/null
 }
 
-# Recreates pods, one "NAMESPACE POD WORKLOAD" per line. One after another, since a cluster has no more DNS pods than it
-# needs. If one does not come back, other resources report it.
-restart_outlived() {
-  on_node
-  use_admin_kubeconfig
-  printf '%s\n' "$pods" | while read -r namespace pod workload; do
-    progress "restarting $pod, which is older than its service account"
-    kubectl -n "$namespace" delete pod "$pod" --ignore-not-found --wait=false >/dev/null </dev/null
-    kubectl -n "$namespace" wait --for=delete "pod/$pod" --timeout=60s >/dev/null 2>&1 </dev/null || :
-    kubectl -n "$namespace" rollout status "$workload" --timeout=60s >/dev/null 2>&1 </dev/null || :
-  done
-}
-
 read_addon_objects() {
   on_node
   use_admin_kubeconfig

@@ -1,7 +1,7 @@
 /** How two revisions of a chart differ. Only names and paths are quoted, since any value may be a secret. */
 import { isDeepStrictEqual } from "node:util";
 import { isMapping } from "#inventory/is-mapping";
-import { differingFields } from "../../kubernetes/live/addons/object-differences";
+import { differingFields } from "../../kubernetes/live/api/differences";
 import { annotationsOf, type Fields } from "../../kubernetes/live/api/fields";
 import type { Released } from "../live/manifest";
 import type { GeneratedKeys } from "./rendering";

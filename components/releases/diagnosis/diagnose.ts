@@ -1,20 +1,19 @@
 /** Why a release does not work. A run, `status` and `ps` all ask here. */
 import type { HostAccess } from "#provider/access";
 import type { Reader } from "#provider/kind";
-import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { maxListedPods, type Pod } from "../../kubernetes/live/pods/pod";
 import type { Named } from "../../data/lifecycle/steps";
 import { newestRevision } from "../live/record";
 import { podsByWorkload } from "../kinds/release-objects/unready";
-import { itemsAt } from "../upgrade/cluster";
 import { type Condition, type Finding, findingsOf, type PodEvent, type Remedy } from "./findings";
 import { listenersOf, withListeners } from "./listeners";
-import { type GetText, logOf, quotableLines, renderLog } from "./logs";
+import { logOf, quotableLines, renderLog } from "./logs";
 
 /** What can be asked. */
 export interface Sources {
-  readonly get: Get;
-  readonly text: GetText;
+  readonly api: KubernetesApi;
   /** @default absent: where containers listen stays unknown */
   readonly hosts?: { readonly reader: Reader; readonly nodes: readonly HostAccess[] };
 }
@@ -44,13 +43,13 @@ export interface Diagnosis {
  * stack no longer has.
  * @throws ManifestError, and whatever `get` does
  */
-export async function latestPods(get: Get, named: Named): Promise<Pod[]> {
-  const newest = await newestRevision(get, named);
-  return newest === undefined ? [] : latestPodsOf(get, newest);
+export async function latestPods(api: KubernetesApi, named: Named): Promise<Pod[]> {
+  const newest = await newestRevision(api, named);
+  return newest === undefined ? [] : latestPodsOf(api, newest);
 }
 
-export async function latestPodsOf(get: Get, revision: StoredRelease): Promise<Pod[]> {
-  const workloads = await podsByWorkload(get, revision);
+export async function latestPodsOf(api: KubernetesApi, revision: StoredRelease): Promise<Pod[]> {
+  const workloads = await podsByWorkload(api, revision);
   // The API's timestamps sort as text.
   const created = ({ metadata }: Pod) => metadata.creationTimestamp ?? "";
   return workloads.flatMap(({ pods }) =>
@@ -63,18 +62,18 @@ export async function latestPodsOf(get: Get, revision: StoredRelease): Promise<P
 }
 
 export async function findingsAmong(
-  get: Get,
+  api: KubernetesApi,
   namespace: string,
   pods: readonly Pod[],
 ): Promise<Finding[]> {
   if (pods.every((pod) => findingsOf(pod, []).length === 0)) return [];
-  const events = await itemsAt<PodEvent>(get, `/api/v1/namespaces/${namespace}/events`);
+  const events = await api.list<PodEvent>(`/api/v1/namespaces/${namespace}/events`);
   return pods.flatMap((pod) => findingsOf(pod, events));
 }
 
 /** Adds the logs and what the nodes know. What has failed comes first. */
 export function diagnose(
-  { text, hosts }: Sources,
+  { api, hosts }: Sources,
   examined: Examined,
   findings: readonly Finding[],
 ): Promise<Diagnosis[]> {
@@ -89,7 +88,7 @@ export function diagnose(
     listed.map(async (found) => {
       const container = found.container?.name;
       const [log, listeners] = await Promise.all([
-        container === undefined ? [] : logOf(text, found.pod, container, secrets),
+        container === undefined ? [] : logOf(api, found.pod, container, secrets),
         hosts ? listenersOf(hosts.reader, hosts.nodes, found) : [],
       ]);
       const { pod, condition, cause, remedy } = withListeners(found, listeners);
@@ -111,7 +110,7 @@ export async function diagnosePods(
   examined: Examined,
   pods: readonly Pod[],
 ): Promise<Diagnosis[]> {
-  return diagnose(sources, examined, await findingsAmong(sources.get, examined.namespace, pods));
+  return diagnose(sources, examined, await findingsAmong(sources.api, examined.namespace, pods));
 }
 
 export const hasFailed = ({ condition }: { readonly condition: Condition }) =>

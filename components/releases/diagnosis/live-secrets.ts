@@ -1,5 +1,5 @@
 import type { Site } from "#inventory/site";
-import type { Get } from "../../kubernetes/live/api/helm-records";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import type { Pod } from "../../kubernetes/live/pods/pod";
 import { newestRevision } from "../live/record";
 import type { Release } from "../schema";
@@ -7,12 +7,12 @@ import { fullName, mentionsIn, secretsRelease, stringsIn } from "../secrets/secr
 
 /** The values that the logs of a release may contain, for a command that does not have the stack's passphrase. */
 export async function liveSecretsOf(
-  get: Get,
+  api: KubernetesApi,
   site: Site,
   release: Release,
   pods: readonly Pod[],
 ): Promise<string[]> {
-  if (release.programs !== undefined) return givenToHelm(get, release);
+  if (release.programs !== undefined) return givenToHelm(api, release);
   const owners = mentionsIn(release.values).map(
     (name) => fullName(release.name, name).split(".")[0],
   );
@@ -20,16 +20,19 @@ export async function liveSecretsOf(
     ({ name }) => name === release.name || owners.includes(name),
   );
   const values = await Promise.all([
-    ...related.map((release) => givenToHelm(get, release)),
-    ...secretsOfEnvironment(pods).map((name) => valuesOfSecret(get, release.namespace, name)),
+    ...related.map((release) => givenToHelm(api, release)),
+    ...secretsOfEnvironment(pods).map((name) => valuesOfSecret(api, release.namespace, name)),
   ]);
   return values.flat();
 }
 
 /** The `secrets` among the values of Croft's own chart. */
-async function givenToHelm(get: Get, { name, namespace, programs }: Release): Promise<string[]> {
+async function givenToHelm(
+  api: KubernetesApi,
+  { name, namespace, programs }: Release,
+): Promise<string[]> {
   const release = programs === undefined ? secretsRelease(name) : name;
-  return stringsIn((await newestRevision(get, { release, namespace }))?.config?.["secrets"]);
+  return stringsIn((await newestRevision(api, { release, namespace }))?.config?.["secrets"]);
 }
 
 function secretsOfEnvironment(pods: readonly Pod[]): string[] {
@@ -42,8 +45,12 @@ function secretsOfEnvironment(pods: readonly Pod[]): string[] {
   return [...new Set(names)];
 }
 
-async function valuesOfSecret(get: Get, namespace: string, name: string): Promise<string[]> {
-  const secret = await get(`/api/v1/namespaces/${namespace}/secrets/${name}`, "application/json");
+async function valuesOfSecret(
+  api: KubernetesApi,
+  namespace: string,
+  name: string,
+): Promise<string[]> {
+  const secret = await api.get(`/api/v1/namespaces/${namespace}/secrets/${name}`);
   const { data = {} } = (secret ?? {}) as { readonly data?: Readonly<Record<string, string>> };
   return Object.values(data).map((value) => Buffer.from(value, "base64").toString());
 }

@@ -1,17 +1,15 @@
 import { stripVTControlCharacters } from "node:util";
 import { mask } from "#provider/ssh/mask";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import { containersOf, type Pod, shouldRun } from "../../kubernetes/live/pods/pod";
 
 const maxLines = 10;
 const maxLineLength = 300;
 const readLines = 300;
 
-/** A response of the API that is plain text; undefined if there is none. */
-export type GetText = (path: string) => Promise<string | undefined>;
-
 /** The last log lines of a container, without secrets. One that waits for its restart has those of its last run. */
 export async function logOf(
-  text: GetText,
+  api: KubernetesApi,
   { metadata }: Pod,
   container: string,
   secrets: readonly string[],
@@ -19,7 +17,7 @@ export async function logOf(
   const read = async (previous: boolean) => {
     const query = `container=${container}&previous=${previous}&tailLines=${readLines}`;
     const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}/log?${query}`;
-    const log = await text(path).catch(() => undefined);
+    const log = await api.text(path).catch(() => undefined);
     return log?.startsWith("unable to retrieve container logs") ? undefined : log;
   };
   // The kubelet may be replacing the container just now.
@@ -28,14 +26,14 @@ export async function logOf(
 
 /** The last log lines of each container of these pods that has any, under its name. */
 export async function lastLogLines(
-  text: GetText,
+  api: KubernetesApi,
   pods: readonly Pod[],
   secrets: readonly string[],
 ): Promise<string[]> {
   const logs = pods.filter(shouldRun).flatMap((pod) =>
     containersOf(pod)
       .filter(({ ready, state }) => !(ready && state.terminated))
-      .map(async ({ name }) => renderLog(name, await logOf(text, pod, name, secrets))),
+      .map(async ({ name }) => renderLog(name, await logOf(api, pod, name, secrets))),
   );
   return (await Promise.all(logs)).flat();
 }

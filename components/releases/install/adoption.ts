@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
-import { getFrom, listRevisions } from "../../kubernetes/live/api/helm-records";
+import { listRevisions } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../data/lifecycle/steps";
 import { lastDeployed } from "../live/record";
 import { versionsIn } from "../upgrade/record";
@@ -17,7 +17,7 @@ export async function prepareAdoption(
   api: KubernetesApi,
   { release, namespace, values, versions }: Named & Revised,
 ): Promise<string | undefined> {
-  const deployed = await lastDeployed(getFrom(api), namespace, release);
+  const deployed = await lastDeployed(api, namespace, release);
   if (deployed === undefined) return undefined;
   const refusal = (why: string) =>
     `${release} is installed but missing from the state, and ${why}; import it with \`pulumi import\`, as ` +
@@ -31,7 +31,7 @@ export async function prepareAdoption(
   )
     return refusal("differs from the inventory");
   // The newest goes last, so that an interrupted run finds the same case again.
-  for (const { path } of (await listRevisions(getFrom(api), namespace, release)).toReversed())
-    await api.request({ method: "DELETE", path });
+  for (const { path } of (await listRevisions(api, namespace, release)).toReversed())
+    await api.delete(path);
   return undefined;
 }

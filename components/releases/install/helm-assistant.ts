@@ -1,9 +1,9 @@
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
-import { getFrom, isUnfinished, type StoredRelease } from "../../kubernetes/live/api/helm-records";
+import { isUnfinished, type StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../data/lifecycle/steps";
 import { findingsAmong } from "../diagnosis/diagnose";
-import { Readiness } from "../kinds/release-check/readiness";
-import { advanceRollout, awaitedObjects, readRollout } from "../kinds/release-check/rollout";
+import { Readiness } from "../readiness/readiness";
+import { advanceRollout, awaitedObjects, readRollout } from "../readiness/rollout";
 import { newestRevision } from "../live/record";
 import { startUndeclared } from "./undeclared-replicas";
 
@@ -15,7 +15,7 @@ export class HelmAssistant {
 
   /** @param isOtherStarting whether another release of this run is starting */
   async assist(api: KubernetesApi, isOtherStarting: boolean): Promise<void> {
-    const newest = await newestRevision(getFrom(api), this.named);
+    const newest = await newestRevision(api, this.named);
     if (newest === undefined || !isUnfinished(newest.info.status)) return;
     await startUndeclared(api, newest);
     await advanceRollout(api, awaitedObjects(newest));
@@ -29,15 +29,12 @@ export class HelmAssistant {
     const job = awaitedObjects({ ...newest, manifest }).find(({ kind }) => kind === "Job");
     if (job === undefined) return;
     const { name, namespace = "" } = job.metadata;
-    const rollout = await readRollout(getFrom(api), [job]);
-    const findings = await findingsAmong(getFrom(api), namespace, rollout.pods);
+    const rollout = await readRollout(api, [job]);
+    const findings = await findingsAmong(api, namespace, rollout.pods);
     if (this.readiness.assess(rollout, findings, isOtherStarting, Date.now()).outcome !== "failed")
       return;
-    await api.request({
-      method: "PATCH",
-      path: `/apis/batch/v1/namespaces/${namespace}/jobs/${name}`,
-      type: "application/merge-patch+json",
-      body: { spec: { activeDeadlineSeconds: 1 } },
+    await api.patch(`/apis/batch/v1/namespaces/${namespace}/jobs/${name}`, {
+      spec: { activeDeadlineSeconds: 1 },
     });
   }
 }

@@ -2,6 +2,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { setTimeout as pause } from "node:timers/promises";
 import { Slots } from "#provider/ssh/slots";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import { withApi } from "../../kubernetes/live/api/https";
 import {
   type Diagnosis,
   diagnosePods,
@@ -15,11 +16,9 @@ import { isWebhookDown, webhookSeconds } from "../kinds/release-objects/applying
 import { awaitForeignLease, foreignLease, freeUpgradeLease } from "../kinds/release-objects/busy";
 import { skippedAfterOutage } from "../kinds/release-objects/outage";
 import { newestRevision } from "../live/record";
-import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { rollbackAdvice, type UpgradePlan } from "../upgrade/inputs";
 import { readRecord } from "../upgrade/record";
 import type { ChartInputs } from "../live/chart/render";
-import { withApi } from "../live/with-api";
 import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";
 import { HelmAssistant } from "./helm-assistant";
@@ -203,11 +202,10 @@ export class Installations {
         return pause(intervalSeconds * 1000, true);
       }
       const isTimeout = /timed out|deadline/.test(latest);
-      if (isTimeout && (await this.ask((api) => images.shouldRetry(getFrom(api)), false)))
-        return true;
+      if (isTimeout && (await this.ask((api) => images.shouldRetry(api), false))) return true;
       if (isTimeout || /(pre|post)-(install|upgrade)/.test(latest))
         await this.explain(installation, isTimeout);
-      if (await this.ask((api) => readRecord(getFrom(api), installation), undefined)) {
+      if (await this.ask((api) => readRecord(api, installation), undefined)) {
         await this.ask((api) => freeUpgradeLease(api, installation.release), undefined);
         const advice = rollbackAdvice(installation.release, installation.upgrade);
         await pulumi.log.error(
@@ -226,7 +224,7 @@ export class Installations {
     const diagnoses = present.some(hasFailed)
       ? present
       : (this.lastDiagnoses.get(release) ?? present);
-    const newest = await this.ask((api) => newestRevision(getFrom(api), installation), undefined);
+    const newest = await this.ask((api) => newestRevision(api, installation), undefined);
     const advice = (newest && skippedHookAdvice(newest)) ?? [];
     const heading = isTimeout
       ? `${release} is not ready after ${timeout} s`
@@ -238,11 +236,10 @@ export class Installations {
   private async diagnoses(installation: Installation): Promise<Diagnosis[]> {
     const secrets = await valueOf(pulumi.all([...this.secrets]));
     return this.ask(async (api) => {
-      const sources = { get: getFrom(api), text: (path: string) => api.text(path) };
       return diagnosePods(
-        sources,
+        { api },
         { ...installation, secrets },
-        await latestPods(sources.get, installation),
+        await latestPods(api, installation),
       );
     }, []);
   }

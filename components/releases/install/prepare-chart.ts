@@ -1,6 +1,5 @@
 import type { Session } from "#provider/kind";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
-import { getFrom } from "../../kubernetes/live/api/helm-records";
 import { helmBinary } from "../charts/helm";
 import { isPreUpgradeHook } from "../charts/objects";
 import { newestRevision } from "../live/record";
@@ -16,7 +15,7 @@ export async function prepareChart(
   declared: DeclaredChart,
   timeoutSeconds: number,
 ): Promise<void> {
-  const newest = await newestRevision(getFrom(api), declared);
+  const newest = await newestRevision(api, declared);
   if (newest === undefined || helmBinary() === undefined) return;
   const { recreated, restarted, hooks } = await compareNext(api, newest, declared);
   for (const workload of restarted) await markForRestart(api, workload);

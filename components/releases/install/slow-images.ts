@@ -1,5 +1,5 @@
 import { setTimeout as pause } from "node:timers/promises";
-import type { Get } from "../../kubernetes/live/api/helm-records";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import type { Metadata } from "../../kubernetes/live/api/types";
 import { isReady, type Pod } from "../../kubernetes/live/pods/pod";
 import { defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
@@ -51,12 +51,12 @@ export class SlowImages {
   ) {}
 
   /** After Helm has failed: waits until the images are pulled, and returns whether Helm should be retried. */
-  async shouldRetry(get: Get): Promise<boolean> {
+  async shouldRetry(api: KubernetesApi): Promise<boolean> {
     // A pull that finished before Helm's latest attempt does not justify a retry.
     const since = Date.now() - this.helmSeconds * 1000;
     this.deadline ??= since + pullTimeoutSeconds * 1000;
     for (let waited = false; Date.now() < this.deadline; waited = true) {
-      const pulls = await pullsIn(get, this.namespace);
+      const pulls = await pullsIn(api, this.namespace);
       const pods = pulls.filter(({ ended }) => ended === undefined).map(({ pod }) => pod);
       if (pods.length === 0)
         return (
@@ -72,11 +72,8 @@ export class SlowImages {
 }
 
 /** The pulls for pods that are not ready, without those of containers that have had a failure. */
-async function pullsIn(get: Get, namespace: string): Promise<Pull[]> {
-  const list = async <T>(what: string) => {
-    const found = await get(`/api/v1/namespaces/${namespace}/${what}`, "application/json");
-    return (found as { readonly items?: readonly T[] } | undefined)?.items ?? [];
-  };
+async function pullsIn(api: KubernetesApi, namespace: string): Promise<Pull[]> {
+  const list = <T>(what: string) => api.list<T>(`/api/v1/namespaces/${namespace}/${what}`);
   const [pods, events] = await Promise.all([
     list<Pod & { readonly metadata: Metadata<"uid"> }>("pods"),
     list<ContainerEvent>("events"),

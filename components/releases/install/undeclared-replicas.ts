@@ -19,7 +19,7 @@ export async function startUndeclared(api: KubernetesApi, newest: StoredRelease)
     )
       continue;
     const place = (await resources.placeOf(object, namespace))!;
-    const live = await api.request<Fields>({ method: "GET", path: place.path });
+    const live = await api.get<Fields>(place.path);
     if (live === undefined || !isLeftStopped(live, object)) continue;
     const applied = await applyReleased(api, place.path, within(object, place), { dryRun: true });
     if (
@@ -28,11 +28,6 @@ export async function startUndeclared(api: KubernetesApi, newest: StoredRelease)
     )
       continue;
     const body = { spec: { replicas: parseInt(String(annotationsOf(live)[heldAnnotation])) } };
-    await api.request({
-      method: "PATCH",
-      path: place.path,
-      type: "application/merge-patch+json",
-      body,
-    });
+    await api.patch(place.path, body);
   }
 }

@@ -3,8 +3,6 @@ import { pollUntil } from "#provider/poll";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import type { core, FromApi, Metadata } from "../../kubernetes/live/api/types";
 import { provisionerName } from "../../kubernetes/provisioner-name";
-import { itemsAt } from "../upgrade/cluster";
-import { getFrom } from "../../kubernetes/live/api/helm-records";
 
 type PersistentVolume = FromApi<core.v1.PersistentVolume, "metadata" | "spec">;
 
@@ -25,7 +23,7 @@ export async function finishDeletion(
   claim: string,
 ): Promise<void> {
   const hasVolume = async () =>
-    (await itemsAt<PersistentVolume>(getFrom(api), "/api/v1/persistentvolumes")).some(
+    (await api.list<PersistentVolume>("/api/v1/persistentvolumes")).some(
       ({ metadata, spec: { claimRef, persistentVolumeReclaimPolicy } }) =>
         metadata.annotations?.["pv.kubernetes.io/provisioned-by"] === provisionerName &&
         persistentVolumeReclaimPolicy === "Delete" &&
@@ -49,7 +47,7 @@ export async function deleteUsers(
   claim: string,
 ): Promise<number> {
   const pods = `/api/v1/namespaces/${namespace}/pods`;
-  const users = (await itemsAt<MountingPod>(getFrom(api), pods)).filter(
+  const users = (await api.list<MountingPod>(pods)).filter(
     ({ spec }) =>
       spec.nodeName &&
       spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === claim),
@@ -59,7 +57,6 @@ export async function deleteUsers(
     throw new Error(
       `the deleted claim ${namespace}/${claim} cannot be recreated while the pod ${bare} uses it; run \`npx croft kubectl -- -n ${namespace} delete pod ${bare}\`, and this again`,
     );
-  for (const { metadata } of users)
-    await api.request({ method: "DELETE", path: `${pods}/${metadata.name}` });
+  for (const { metadata } of users) await api.delete(`${pods}/${metadata.name}`);
   return 180 + Math.max(0, ...users.map(({ spec }) => spec.terminationGracePeriodSeconds));
 }

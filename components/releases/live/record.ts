@@ -1,8 +1,6 @@
 import { gzipSync } from "node:zlib";
 import type { KubernetesApi } from "../../kubernetes/live/api/api";
 import {
-  type Get,
-  getFrom,
   isUnfinished,
   isUninstalled,
   listRevisions,
@@ -30,16 +28,15 @@ export async function recordsOf(
   namespace: string,
   release: string,
 ): Promise<Records> {
-  const get = getFrom(api);
-  const revisions = await listRevisions(get, namespace, release);
+  const revisions = await listRevisions(api, namespace, release);
   const [newest] = revisions;
   if (newest === undefined) return {};
   if (isUninstalled(newest.status)) return { pending: newest };
   if (isUnfinished(newest.status))
-    return { pending: newest, newest: await storedRelease(get, newest) };
+    return { pending: newest, newest: await storedRelease(api, newest) };
   const deployed = revisions.find(({ status }) => status === "deployed");
   const isFailed = newest.status === "failed" || deployed === undefined;
-  const stored = await storedRelease(get, isFailed ? newest : deployed);
+  const stored = await storedRelease(api, isFailed ? newest : deployed);
   return { newest: stored, ...(isFailed ? { failed: stored } : { deployed: stored }) };
 }
 
@@ -50,7 +47,7 @@ export async function recordsOf(
  * @throws SilentApiError, RefusedError
  */
 export async function markFailed(api: KubernetesApi, revision: Revision): Promise<void> {
-  const stored = await storedRelease(getFrom(api), revision);
+  const stored = await storedRelease(api, revision);
   if (stored !== undefined) await setStatus(api, revision, stored, "failed");
 }
 
@@ -65,9 +62,8 @@ export const wasApplied = ({ info: { description = "" } }: StoredRelease): boole
  * rollback. If none is deployed, Helm patches from the failed one.
  */
 export async function supersedeBy(api: KubernetesApi, failed: StoredRelease): Promise<void> {
-  const get = getFrom(api);
-  for (const revision of await listRevisions(get, failed.namespace, failed.name)) {
-    const stored = revision.status === "deployed" && (await storedRelease(get, revision));
+  for (const revision of await listRevisions(api, failed.namespace, failed.name)) {
+    const stored = revision.status === "deployed" && (await storedRelease(api, revision));
     if (stored) await setStatus(api, revision, stored, "superseded");
   }
 }
@@ -82,12 +78,7 @@ async function setStatus(
     metadata: { labels: { status } },
     data: recordData({ ...stored, info: { ...stored.info, status } }),
   };
-  await api.request({
-    method: "PATCH",
-    path: revision.path,
-    type: "application/merge-patch+json",
-    body,
-  });
+  await api.patch(revision.path, body);
 }
 
 /** The `data` of the Secret in which Helm stores a revision. */
@@ -97,18 +88,18 @@ export const recordData = (stored: StoredRelease) => ({
 
 /** The last revision that has succeeded; undefined if none has. */
 export async function lastDeployed(
-  get: Get,
+  api: KubernetesApi,
   namespace: string,
   release: string,
 ): Promise<StoredRelease | undefined> {
-  const revision = (await listRevisions(get, namespace, release)).find(
+  const revision = (await listRevisions(api, namespace, release)).find(
     ({ status }) => status === "deployed",
   );
-  return revision && storedRelease(get, revision);
+  return revision && storedRelease(api, revision);
 }
 
 /** The newest revision of a release, whatever its status; undefined if it is not installed. */
-export async function newestRevision(get: Get, { namespace, release }: Named) {
-  const [newest] = await listRevisions(get, namespace, release);
-  return newest && storedRelease(get, newest);
+export async function newestRevision(api: KubernetesApi, { namespace, release }: Named) {
+  const [newest] = await listRevisions(api, namespace, release);
+  return newest && storedRelease(api, newest);
 }

@@ -8,9 +8,9 @@ import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { inheritedHolder } from "../../data/lifecycle/lease";
 import { Operation } from "../../data/lifecycle/operation";
 import { type Named, runStep } from "../../data/lifecycle/steps";
+import { SshApi } from "../../kubernetes/live/api/ssh";
 import { chartVersionKey, sameVersions, type Versions } from "./versions";
 import { type Declared, needsOldVersion, withoutBackupAdvice } from "./inspect";
-import { Cluster } from "./cluster";
 import { pullImages } from "./images";
 import type { UpgradePlan } from "./inputs";
 import {
@@ -21,7 +21,7 @@ import {
   versionsIn,
   writeRecord,
 } from "./record";
-import { askWebApps, isAnswer } from "./web-apps";
+import { askWebApps, isAnswer } from "../readiness/web-apps";
 import { phaseOf } from "./phase";
 import { removeConversions } from "./postgres/pod";
 import { conversionsOf, convertStopped, keyOf, requireConvertible } from "./postgres/steps";
@@ -39,7 +39,7 @@ const underWay = new Map<string, Operation>();
 
 /** The operation that `beginUpgrade` has left open, or else a new one. */
 export function upgradeOperation(
-  { session, access }: Cluster,
+  { session, access }: SshApi,
   { release, namespace, upgrade: { members } }: Named & { readonly upgrade: UpgradePlan },
   inherited: string | undefined,
 ): Operation | Promise<Operation> {
@@ -76,9 +76,9 @@ export async function beginUpgrade(
     if (newest !== undefined) await pull(session, declared, versionsIn(newest));
     return void (await reconciliation.repair());
   }
-  const cluster = await Cluster.through(session, members);
+  const cluster = await SshApi.through(session, members);
   const operation = await upgradeOperation(cluster, declared, inherited);
-  const leasedCluster = new Cluster(operation.session, cluster.access);
+  const leasedCluster = new SshApi(operation.session, cluster.access);
   const needsCheck = await prepare(operation, leasedCluster, declared, reconciliation).catch(
     (error: unknown) => operation.fail(error),
   );
@@ -100,7 +100,7 @@ export function refuseUnfinishedRollback(
 /** @returns whether the release has the record of an upgrade now */
 async function prepare(
   operation: Operation,
-  cluster: Cluster,
+  cluster: SshApi,
   declared: Declared,
   { read, repair }: Reconciliation,
 ): Promise<boolean> {
@@ -129,7 +129,7 @@ async function prepare(
 /** Records the upgrade, backs the release up, and converts its databases. */
 async function prepareData(
   operation: Operation,
-  cluster: Cluster,
+  cluster: SshApi,
   declared: Declared,
   newest: StoredRelease,
   progress: Progress,
@@ -179,11 +179,11 @@ async function prepareData(
  * because a later revision may have the former versions again.
  */
 async function noteAttempt(
-  cluster: Cluster,
+  cluster: SshApi,
   named: Named,
   newest: StoredRelease | undefined,
 ): Promise<Progress> {
-  const progress = await progressOf(cluster.get, named);
+  const progress = await progressOf(cluster, named);
   const { name } = phaseOf(progress, newest);
   if (!["attempted", "started"].includes(name) || progress.record!.attempted) return progress;
   const record = { ...progress.record!, attempted: true } as const;
@@ -192,13 +192,19 @@ async function noteAttempt(
 }
 
 async function newRecord(
-  cluster: Cluster,
+  cluster: SshApi,
   declared: Declared,
   from: Versions,
   { record, images, isHeld }: Progress,
 ) {
   const { workers, webApps } = declared.upgrade;
-  const responses = await askWebApps(cluster, workers, declared.namespace, webApps);
+  const responses = await askWebApps(
+    cluster.session,
+    cluster,
+    workers,
+    declared.namespace,
+    webApps,
+  );
   const answering = responses.filter(isAnswer).map(({ url }) => url);
   const answered = isHeld && record !== undefined ? record.answered : answering;
   return { from, images, answered };

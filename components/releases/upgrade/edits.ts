@@ -1,12 +1,11 @@
 /** The check of the web apps after an installation, or an edit that is no upgrade. */
 import type { Session } from "#provider/kind";
 import type { Named } from "../../data/lifecycle/steps";
+import { withApi } from "../../kubernetes/live/api/https";
 import { latestPods } from "../diagnosis/diagnose";
 import { lastLogLines } from "../diagnosis/logs";
-import { getFrom } from "../../kubernetes/live/api/helm-records";
-import { withApi } from "../live/with-api";
 import { upCommand, type UpgradePlan } from "./inputs";
-import { failingWebApps, type NewPods } from "./web-apps";
+import { failingWebApps, type NewPods } from "../readiness/web-apps";
 
 interface Edited extends Named {
   readonly kubeconfig: string;
@@ -21,14 +20,9 @@ export function checkEdit(
 ): Promise<void> {
   const { release, upgrade, secrets } = edited;
   return withApi(edited.kubeconfig, async (api) => {
-    const get = getFrom(api);
-    const problem = await failingWebApps({ get, session }, edited, [], newPods);
+    const problem = await failingWebApps(session, api, edited, [], newPods);
     if (problem === undefined) return;
-    const logs = await lastLogLines(
-      (path) => api.text(path),
-      await latestPods(get, edited),
-      secrets,
-    );
+    const logs = await lastLogLines(api, await latestPods(api, edited), secrets);
     throw new Error(
       [
         `${release} does not work after this edit: ${problem}.`,

@@ -1,14 +1,14 @@
 import type { Session } from "#provider/kind";
 import { inheritedHolder } from "../../data/lifecycle/lease";
 import type { Named } from "../../data/lifecycle/steps";
+import { SshApi } from "../../kubernetes/live/api/ssh";
 import { latestPods } from "../diagnosis/diagnose";
 import { lastLogLines } from "../diagnosis/logs";
 import { describeVersions, type Versions } from "./versions";
 import { refuseUnfinishedRollback, upgradeOperation } from "./begin";
-import { Cluster } from "./cluster";
 import { rollbackAdvice, type UpgradePlan } from "./inputs";
 import { progressOf, readRecord, removeRecord, type UpgradeRecord } from "./record";
-import { failingWebApps, type NewPods } from "./web-apps";
+import { failingWebApps, type NewPods } from "../readiness/web-apps";
 
 interface Checked extends Named {
   readonly versions: Versions;
@@ -30,11 +30,11 @@ export async function finishUpgrade(
   inherited = inheritedHolder(inputs.release),
   awaitPods = () => Promise.resolve<NewPods>({}),
 ): Promise<void> {
-  const cluster = await Cluster.through(session, inputs.upgrade.members);
-  if ((await readRecord(cluster.get, inputs)) === undefined) return;
+  const cluster = await SshApi.through(session, inputs.upgrade.members);
+  if ((await readRecord(cluster, inputs)) === undefined) return;
   const operation = await upgradeOperation(cluster, inputs, inherited);
   await operation.complete(async () => {
-    const progress = await progressOf(cluster.get, inputs);
+    const progress = await progressOf(cluster, inputs);
     refuseUnfinishedRollback(progress, inputs);
     const { record } = progress;
     // A rollback removes its record when it has done the rest.
@@ -45,26 +45,32 @@ export async function finishUpgrade(
     if (!inputs.isChart) await start();
     const newPods = await awaitPods();
     if (inputs.isChart) await start();
-    const problem = await failingWebApps(cluster, inputs, record.answered, newPods);
+    const problem = await failingWebApps(
+      cluster.session,
+      cluster,
+      inputs,
+      record.answered,
+      newPods,
+    );
     if (problem !== undefined) throw await failure(cluster, record, inputs, problem);
     await removeRecord(cluster, inputs);
   });
 }
 
 async function failure(
-  cluster: Cluster,
+  cluster: SshApi,
   record: UpgradeRecord,
   inputs: Checked,
   problem: string,
 ): Promise<Error> {
   const { release, versions, upgrade } = inputs;
-  const pods = await latestPods(cluster.get, inputs);
+  const pods = await latestPods(cluster, inputs);
   const changes = describeVersions(record.from, versions);
   const which = changes.length === 0 ? "" : ` (${changes.join(", ")})`;
   return new Error(
     [
       `the upgrade of ${release}${which} has failed: ${problem}.`,
-      ...(await lastLogLines(cluster.text, pods, inputs.secrets)),
+      ...(await lastLogLines(cluster, pods, inputs.secrets)),
       `If it only needs more time, run \`npx croft up\` again. ${rollbackAdvice(release, upgrade)}`,
     ].join("\n"),
   );

@@ -1,12 +1,13 @@
 import { parseImage, registryOf, taggedImage } from "#inventory/image-reference";
 import type { Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { fieldsOf } from "../../kubernetes/live/api/fields";
 import { unlimitedSeconds } from "../../data/lifecycle/watchdog";
+import { nodeConstants } from "../../kubernetes/live/shell";
 import type { Values } from "../render/values";
 import { isBuiltImage } from "../schema/build";
 import { containersIn, podsIn, type Versions } from "./versions";
 import type { ChartInputs } from "../live/chart/render";
-import { upgradeScript } from "./cluster";
 import type { ImageNode } from "./inputs";
 
 /** A revision that is about to start. */
@@ -59,7 +60,10 @@ export async function pullImages(
     const pulls = hosts.map((access) =>
       session.run(
         access,
-        { text: upgradeScript("pull_image"), vars: { ...vars, node: access.host } },
+        {
+          text: shellScripts(__dirname, "images.sh", nodeConstants)("pull_image"),
+          vars: { ...vars, node: access.host },
+        },
         { timeoutSeconds: unlimitedSeconds, onProgress },
       ),
     );

@@ -1,5 +1,6 @@
 import type { Live, Reader } from "#provider/kind";
-import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import { isLasting } from "../charts/containers";
 import { skippedHookAdvice } from "../charts/hooks";
 import { describeRestart, usersOfOwnSecret } from "../charts/restarts";
@@ -20,7 +21,7 @@ import { databasesIn } from "./postgres/plan";
 
 /** The versions that a release's data belong to. A release that is as Helm has left it needs no further request. */
 export async function versionsFound(
-  get: Get,
+  api: KubernetesApi,
   { newest, deployed }: Records,
   surveyed: readonly Surveyed[],
 ): Promise<Versions | undefined> {
@@ -28,7 +29,7 @@ export async function versionsFound(
   if (deployed && surveyed.every(({ differences }) => Object.keys(differences).length === 0))
     return versionsIn(newest);
   const named = { release: newest.name, namespace: newest.namespace };
-  return phaseOf(await progressOf(get, named), newest).versions;
+  return phaseOf(await progressOf(api, named), newest).versions;
 }
 
 export const hasOtherVersions = (revision: StoredRelease | undefined, versions: Versions) =>

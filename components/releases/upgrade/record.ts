@@ -1,5 +1,8 @@
 import { command } from "#inventory/suggest";
-import type { Get, StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import { applyAll } from "../../kubernetes/live/api/api";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
+import type { SshApi } from "../../kubernetes/live/api/ssh";
 import type { Metadata } from "../../kubernetes/live/api/types";
 import type { Named } from "../../data/lifecycle/steps";
 import { localDirectory } from "../../data/volumes/live/local-disk";
@@ -7,7 +10,6 @@ import { claimsOf } from "../charts/objects";
 import { releasedObjects } from "../live/manifest";
 import { heldAnnotation } from "../kinds/release-objects/survey";
 import { type Versions, versionsOf } from "./versions";
-import { type Cluster, itemsAt, upgradeScript } from "./cluster";
 
 /**
  * An upgrade or rollback that has begun, and has not been found to work yet. It is a ConfigMap, since the run that began it may
@@ -37,23 +39,23 @@ export const unfinishedRollback = (release: string, stack: string) =>
 
 const nameOf = (release: string) => `croft.${release}.upgrade`;
 
-export async function readRecord(get: Get, { release, namespace }: Named) {
-  const path = `/api/v1/namespaces/${namespace}/configmaps/${nameOf(release)}`;
-  const found = (await get(path, "application/json")) as { data?: { record?: string } } | undefined;
+const pathOf = ({ release, namespace }: Named) =>
+  `/api/v1/namespaces/${namespace}/configmaps/${nameOf(release)}`;
+
+export async function readRecord(api: KubernetesApi, named: Named) {
+  const path = pathOf(named);
+  const found = await api.get<{ data?: { record?: string } }>(path);
   const text = found?.data?.record;
   return text === undefined ? undefined : (JSON.parse(text) as UpgradeRecord);
 }
 
-export function writeRecord(cluster: Cluster, named: Named, record: UpgradeRecord): Promise<void> {
+export function writeRecord(cluster: SshApi, named: Named, record: UpgradeRecord): Promise<void> {
   const metadata = { name: nameOf(named.release), namespace: named.namespace };
   const data = { record: JSON.stringify(record) };
-  return cluster.apply([{ apiVersion: "v1", kind: "ConfigMap", metadata, data }]);
+  return applyAll(cluster, [{ apiVersion: "v1", kind: "ConfigMap", metadata, data }]);
 }
 
-export async function removeRecord({ session, access }: Cluster, { release, namespace }: Named) {
-  const vars = { namespace, name: nameOf(release) };
-  await session.run(access, { text: upgradeScript("remove_record"), vars });
-}
+export const removeRecord = (api: KubernetesApi, named: Named) => api.delete(pathOf(named));
 
 interface Templated {
   readonly template: { readonly spec: { readonly containers: readonly { image: string }[] } };
@@ -86,11 +88,11 @@ export interface Progress {
   readonly staysStopped: boolean;
 }
 
-export async function progressOf(get: Get, named: Named): Promise<Progress> {
+export async function progressOf(api: KubernetesApi, named: Named): Promise<Progress> {
   const list = (group: string, kind: string) =>
-    itemsAt<Workload>(get, `/apis/${group}/v1/namespaces/${named.namespace}/${kind}`);
+    api.list<Workload>(`/apis/${group}/v1/namespaces/${named.namespace}/${kind}`);
   const [record, ...lists] = await Promise.all([
-    readRecord(get, named),
+    readRecord(api, named),
     list("apps", "deployments"),
     list("apps", "statefulsets"),
     list("batch", "cronjobs"),

@@ -13,7 +13,7 @@ async function restarting(answers: Record<string, unknown>, unkept = "") {
     progress() {},
     probe: async (_access, { vars }) => ({
       ...stepAnswer(),
-      stdout: vars?.["request"] ? unkept : "{}",
+      ...(vars?.["request"] && { stdout: unkept }),
     }),
     async run(_access, script, options) {
       const step = stepOf(script, options)!;
@@ -38,18 +38,9 @@ async function restarting(answers: Record<string, unknown>, unkept = "") {
 test("a restart has the Lease until the release is ready", async () =>
   expect(await restarting({ restart: true })).toEqual({
     result: true,
-    steps: ["acquire", "stopped_for", "restart", "await_ready", "free"],
+    steps: ["acquire", "stopped_for", "restart", "free"],
     last: "page has restarted, and is ready.",
   }));
-
-test("it fails if the release does not become ready", async () => {
-  const { result, last } = await restarting({
-    restart: true,
-    await_ready: ["Deployment/page has 0 of 1 pods ready"],
-  });
-  expect(result).toBe(false);
-  expect(last).toContain("but it is not ready after 300 s: Deployment/page has 0 of 1 pods ready");
-});
 
 test("it fails if nothing runs", async () =>
   expect((await restarting({ restart: false })).result).toBe(

@@ -1,5 +1,7 @@
 /** How live objects are shown beside declared ones, from kubectl's output. */
 import { expect, test } from "vitest";
+import { parse } from "yaml";
+import type { Fields } from "#components/kubernetes/live/api/fields";
 import { planCluster } from "#components/kubernetes/plan";
 import { renderFlannel } from "#components/kubernetes/render-flannel";
 import { liveObjects } from "#components/kubernetes/kinds/kubernetes-addon/difference";
@@ -31,8 +33,18 @@ const recorded = smallSite({
 const declared = Object.fromEntries(
   renderFlannel(planCluster(recorded)!, "ghcr.io/flannel-io/flannel:v0.26.7"),
 );
-const live = () =>
-  liveObjects(declared, golden("kubernetes/addon.diff"), golden("kubernetes/addon-live.json"), {});
+const found = golden("kubernetes/addon-live.json");
+
+/** The recorded objects with their edits undone, and the deleted one, as a dry run returns them. */
+const applied = JSON.parse(found.replaceAll("v0.26.6", "v0.26.7")) as { items: Fields[] };
+const configMap = parse(declared["ConfigMap kube-flannel/kube-flannel-cfg"]!) as Fields;
+applied.items = [
+  ...applied.items.map((item) =>
+    item["kind"] === "ConfigMap" ? { ...item, data: configMap["data"] } : item,
+  ),
+  parse(declared["ClusterRoleBinding flannel"]!) as Fields,
+];
+const live = () => liveObjects(declared, found, JSON.stringify(applied), {});
 
 test("without a difference, the declared texts", () =>
   expect(liveObjects(declared, "", "", {})).toEqual(declared));
@@ -75,19 +87,12 @@ test.each([
 );
 
 test("an addition that applying would remove is shown", () => {
-  const diff = [
-    "diff -u -N /tmp/LIVE-1/v1.ServiceAccount.kube-flannel.flannel /tmp/MERGED-1/v1.ServiceAccount.kube-flannel.flannel",
-    "--- /tmp/LIVE-1/a",
-    "+++ /tmp/MERGED-1/a",
-    "@@ -1,3 +1,2 @@",
-    "-automountServiceAccountToken: false",
-    " kind: ServiceAccount",
-  ].join("\n");
   const name = "ServiceAccount kube-flannel/flannel";
-  const shown = liveObjects(declared, diff, golden("kubernetes/addon-live.json"), {})[name]!;
+  const account = parse(declared[name]!) as Fields;
+  const edited = JSON.stringify({ ...account, automountServiceAccountToken: false });
+  const shown = liveObjects(declared, edited, JSON.stringify(account), {})[name]!;
   expect(without(shown, declared[name]!)).toEqual([
-    "# The API would change:",
-    "# -automountServiceAccountToken: false",
+    "# automountServiceAccountToken: false, not declared",
   ]);
 });
 

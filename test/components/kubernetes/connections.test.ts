@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
-import { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { HttpsApi } from "#components/kubernetes/live/api/https";
 
 /** Each client requests its path twice, and closes. The server never answers /silent. */
 async function ask(paths: readonly string[], milliseconds: number) {
@@ -17,7 +17,7 @@ async function ask(paths: readonly string[], milliseconds: number) {
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const results = await Promise.all(
     paths.map(async (path) => {
-      const api = new KubernetesApi({ server: url, tls: {} }, url, undefined, milliseconds);
+      const api = new HttpsApi({ server: url, tls: {} }, url, undefined, milliseconds);
       const get = () => api.request<string>({ method: "GET", path });
       return get()
         .then(get)

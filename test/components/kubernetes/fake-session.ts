@@ -1,6 +1,8 @@
 import { expect } from "vitest";
+import type { Request } from "#components/kubernetes/live/api/api";
 import type { HostAccess } from "#provider/access";
 import type { Answer, RunOptions, Script, Session } from "#provider/kind";
+import { answerOverSsh } from "./canned-api";
 
 export interface Ran {
   readonly host: string;
@@ -17,17 +19,25 @@ export class FakeSession implements Session {
   private readonly controller = new AbortController();
   readonly signal = this.controller.signal;
 
-  constructor(private readonly hosts: Hosts) {}
+  /** @param api answers the requests to the Kubernetes API. @default absent: it does not answer */
+  constructor(
+    private readonly hosts: Hosts,
+    private readonly api?: (request: Request) => unknown,
+  ) {}
 
-  async probe({ host }: HostAccess): Promise<Answer> {
+  async probe({ host }: HostAccess, script: Script = { text: "" }): Promise<Answer> {
     const facts = this.hosts[host];
     if (facts === undefined) throw new Error(`${host} cannot be reached`);
+    if (script.vars?.["method"])
+      return this.api
+        ? answerOverSsh(this.api, script)!
+        : { code: 7, stdout: "", stderr: "", facts };
     return { code: 0, stdout: facts["stdout"] ?? "", stderr: "", facts };
   }
 
   async run(access: HostAccess, script: Script, options: RunOptions = {}): Promise<Answer> {
     this.ran.push({ host: access.host, script, stdin: String(options.stdin ?? "") });
-    return this.probe(access);
+    return this.probe(access, script);
   }
 
   progress(): void {}

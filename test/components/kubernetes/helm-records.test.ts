@@ -1,11 +1,8 @@
 /** Where Helm's records are and what they contain. Records that Helm itself has written are read in test/plugins. */
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import {
-  type Get,
-  listRevisions,
-  storedRelease,
-} from "#components/kubernetes/live/api/helm-records";
+import { listRevisions, storedRelease } from "#components/kubernetes/live/api/helm-records";
+import { CannedApi } from "./canned-api";
 
 const secrets = "/api/v1/namespaces/web/secrets";
 const path = `${secrets}/sh.helm.release.v1.visits.v9`;
@@ -14,10 +11,10 @@ const revision = { path, revision: 9, status: "deployed" };
 /** Answers by path, and records the requests. */
 function api(answers: Readonly<Record<string, unknown>>) {
   const asked: string[][] = [];
-  const get: Get = async (...request) => {
-    asked.push(request);
-    return answers[request[0]];
-  };
+  const get = new CannedApi(({ path, accept }) => {
+    asked.push([path, accept!]);
+    return answers[path];
+  });
   return { asked, get };
 }
 

@@ -1,9 +1,10 @@
 /** Pods that are older than their service account: how the API's lists are read, and which pods are recreated. */
-import { expect, test } from "vitest";
-import { workloadsOf } from "#components/kubernetes/kinds/kubernetes-addon/kind";
+import type { Request } from "#components/kubernetes/live/api/api";
+import { expect, test, vi } from "vitest";
 import { outlivedPods, restartOutlived } from "#components/kubernetes/live/pods/outlived";
 import type { HostAccess } from "#provider/access";
-import type { Script } from "#provider/kind";
+import type { Script, Session } from "#provider/kind";
+import { answerOverSsh } from "./canned-api";
 import { access } from "./fake-session";
 import { StandInHost } from "./stand-in-host";
 
@@ -61,32 +62,48 @@ test("if one control plane does not answer, another one is queried", async () =>
 // Broken by: recreating all of them at once, which would interrupt DNS.
 test("each pod is recreated after the one before is back, and other pods are left alone", async () => {
   const host = hostWith(listed);
-  await restartOutlived(host, [access("a")], {
-    "kube-flannel/flannel": "DaemonSet/kube-flannel",
-    "kube-system/kube-proxy": "DaemonSet/kube-proxy",
+  const podOf = (name: string, creationTimestamp: string) => ({
+    metadata: { name, creationTimestamp, ownerReferences: [{}] },
+    spec: { volumes: [{ projected: { sources: [{ serviceAccountToken: {} }] } }] },
+    status: { conditions: [{ type: "Ready", status: "True" }] },
   });
-  const steps = (pod: string) => [
-    `-n kube-flannel delete pod ${pod} --ignore-not-found --wait=false`,
-    `-n kube-flannel wait --for=delete pod/${pod} --timeout=60s`,
-    "-n kube-flannel rollout status DaemonSet/kube-flannel --timeout=60s",
-  ];
-  expect(host.text("asked")?.trim().split("\n")).toEqual([
-    ...steps("kube-flannel-a"),
-    ...steps("kube-flannel-b"),
-  ]);
+  let pods = ["kube-flannel-a", "kube-flannel-b"].map((name) =>
+    podOf(name, "2026-12-01T13:30:37Z"),
+  );
+  const successors: typeof pods = [];
+  const events: string[] = [];
+  const respond = ({ method, path }: Request) => {
+    if (path.includes("/serviceaccounts/")) return podOf("flannel", "2026-12-01T13:50:18Z");
+    if (method === "DELETE") {
+      events.push(`delete ${path}`);
+      pods = pods.filter(({ metadata }) => !path.endsWith(metadata.name));
+      successors.push(podOf(`new-${events.length}`, "2026-12-01T14:00:00Z"));
+      return {};
+    }
+    // A successor is seen by the second look.
+    const items = [...pods];
+    if (successors.length > 0) events.push("ready");
+    pods.push(...successors.splice(0));
+    return { items };
+  };
+  const session: Session = {
+    signal: host.signal,
+    progress() {},
+    probe: async (where, script) => answerOverSsh(respond, script) ?? host.probe(where, script),
+    run: async (_where, script) => answerOverSsh(respond, script)!,
+  };
+  await restartOutlived(session, [access("a")], ["kube-flannel/flannel", "kube-system/kube-proxy"]);
+  expect(events).toEqual(
+    ["a", "b"].flatMap((pod) => [
+      `delete /api/v1/namespaces/kube-flannel/pods/kube-flannel-${pod}`,
+      "ready",
+    ]),
+  );
 });
 
 test("nothing is recreated if no pod is older than its account", async () => {
   const host = hostWith("ServiceAccount|kube-flannel/flannel|2026-12-01T13:50:18Z||");
-  await restartOutlived(host, [access("a")], { "kube-flannel/flannel": "DaemonSet/kube-flannel" });
-  expect(host.text("asked")).toBeUndefined();
-});
-
-test("an addon's objects tell which workload uses which account", () => {
-  const objects = {
-    "ServiceAccount x/y": "kind: ServiceAccount\nmetadata: { name: y, namespace: x }\n",
-    "DaemonSet x/z":
-      "kind: DaemonSet\nmetadata: { name: z, namespace: x }\nspec: { template: { spec: { serviceAccountName: y } } }\n",
-  };
-  expect(workloadsOf({ objects })).toEqual({ "x/y": "DaemonSet/z" });
+  const run = vi.spyOn(host, "run");
+  await restartOutlived(host, [access("a")], ["kube-flannel/flannel"]);
+  expect(run).not.toHaveBeenCalled();
 });

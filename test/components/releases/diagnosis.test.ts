@@ -5,6 +5,7 @@ import type { Pod } from "#components/kubernetes/live/pods/pod";
 import { diagnosePods, latestPods } from "#components/releases/diagnosis/diagnose";
 import { logOf, quotableLines } from "#components/releases/diagnosis/logs";
 import type { HostAccess } from "#provider/access";
+import { CannedApi } from "../kubernetes/canned-api";
 import { eventOf, exited, podOf, probed, ready, running, waiting } from "./pod-states";
 
 test.each<[string, string, string, string[]]>([
@@ -39,8 +40,7 @@ async function diagnosed(
     probe: () => Promise.resolve({ code: 0, stdout: sockets, stderr: "", facts: {} }),
   };
   const sources = {
-    get: () => Promise.resolve({ items: events }),
-    text: () => Promise.resolve(""),
+    api: new CannedApi(({ path }) => (path.includes("/log?") ? "" : { items: events })),
     hosts: { reader, nodes: [{ host: "nuc" } as HostAccess] },
   };
   const examined = { release: "wiki", namespace: "wiki", isChart, secrets: ["sesame"] };
@@ -165,11 +165,10 @@ test("a pod that fits on no node has the scheduler's reason", async () => {
 });
 
 test("if the kubelet is replacing a container, its previous log is quoted", async () => {
-  const text = (path: string) =>
-    Promise.resolve(
-      path.includes("previous=true") ? "before" : "unable to retrieve container logs for a29",
-    );
-  expect(await logOf(text, podOf("app", exited(1)), "app", [])).toEqual(["before"]);
+  const api = new CannedApi(({ path }) =>
+    path.includes("previous=true") ? "before" : "unable to retrieve container logs for a29",
+  );
+  expect(await logOf(api, podOf("app", exited(1)), "app", [])).toEqual(["before"]);
 });
 
 // Broken by: quoting every pod. The old one may print a secret that has been changed since, which is not masked.
@@ -180,11 +179,11 @@ test("a pod that is being replaced is not examined", async () => {
   const pods = ["2", "1"].map((name) => ({
     metadata: { name, creationTimestamp: `2027-01-0${name}` },
   }));
-  const get = (path: string) => {
+  const api = new CannedApi(({ path }) => {
     if (path.includes("/pods?")) return Promise.resolve({ items: pods });
     if (path.endsWith("/record"))
       return Promise.resolve({ data: { release: btoa(record.toString("base64")) } });
     return Promise.resolve({ items: [{ metadata: { name: "record", labels: { version: "1" } } }] });
-  };
-  expect(await latestPods(get, { release: "wiki", namespace: "web" })).toEqual([pods[0]]);
+  });
+  expect(await latestPods(api, { release: "wiki", namespace: "web" })).toEqual([pods[0]]);
 });

@@ -3,7 +3,7 @@
  * shown by test/plugins/release-objects.
  */
 import { expect, test } from "vitest";
-import { differingFields } from "#components/kubernetes/live/addons/object-differences";
+import { differingFields } from "#components/kubernetes/live/api/differences";
 import { chartMetadata } from "#components/releases/charts/metadata";
 import { releasedObjects } from "#components/releases/live/manifest";
 import { descriptionOf } from "#components/releases/kinds/release-objects/revision";

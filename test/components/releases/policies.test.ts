@@ -1,15 +1,15 @@
 /** That the warning reaches a preview is tested in the lab, with the names. */
 import { expect, test } from "vitest";
-import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { releasedObjects } from "#components/releases/live/manifest";
 import { policyWarnings } from "#components/releases/kinds/release-objects/policies";
+import { CannedApi } from "../kubernetes/canned-api";
 
 /** @param paths those of the objects that the cluster has */
 function warningsOf(kinds: string[], ...paths: string[]): Promise<string[]> {
   const documents = kinds.map((kind, n) => `kind: ${kind}\nmetadata: { name: n${n} }\n`);
-  const request = async ({ path }: { path: string }) => (paths.includes(path) ? {} : undefined);
+  const api = new CannedApi(({ path }) => (paths.includes(path) ? {} : undefined));
   const objects = releasedObjects(documents.join("---\n"), "wiki", "web");
-  return policyWarnings({ request } as Pick<KubernetesApi, "request">, "wiki", objects);
+  return policyWarnings(api, "wiki", objects);
 }
 
 test("a release gets one warning for all its policies", async () =>

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Pod } from "#components/kubernetes/live/pods/pod";
 import { findingsOf } from "#components/releases/diagnosis/findings";
-import { Readiness } from "#components/releases/kinds/release-check/readiness";
+import { Readiness } from "#components/releases/readiness/readiness";
 import { exited, podOf, probed, ready, running, timeAt, waiting } from "./pod-states";
 
 type Moment = readonly [

@@ -1,6 +1,7 @@
 /** When Helm gets another attempt. That the engine then makes one is shown on the lab. */
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SlowImages } from "#components/releases/install/slow-images";
+import { CannedApi } from "../kubernetes/canned-api";
 
 /** Events of one container, each with the seconds since Helm began. */
 type Events = Readonly<Record<string, number>>;
@@ -18,9 +19,11 @@ async function verdict(events: Events): Promise<[boolean, number]> {
         involvedObject: { uid: "7", fieldPath: "spec.containers{web}" },
       }));
   const images = new SlowImages("web", 300, () => vi.setSystemTime(Date.now() + 100_000), 0);
-  const again = await images.shouldRetry(async (path) => ({
-    items: path.endsWith("/pods") ? [{ metadata: { name: "page", uid: "7" } }] : reported(),
-  }));
+  const again = await images.shouldRetry(
+    new CannedApi(({ path }) => ({
+      items: path.endsWith("/pods") ? [{ metadata: { name: "page", uid: "7" } }] : reported(),
+    })),
+  );
   return [again, Date.now() / 1000];
 }
 

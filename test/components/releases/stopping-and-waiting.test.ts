@@ -12,6 +12,7 @@ import { renderContainers } from "#components/releases/render";
 import { everyArtifact } from "../../support/artifacts";
 import { scriptFrom } from "../../support/scripts";
 import { documentOf, siteOf, stackDocument } from "../../support/stacks";
+import { CannedApi } from "../kubernetes/canned-api";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
@@ -128,17 +129,16 @@ kubernetes: { version: v1.36.8, containerd: 2.2.0 }
 
 describe("a Lease", () => {
   /** Answers each request with the next of these Leases. @param ages seconds since the renewal */
-  const api = (operation: string, ages: number[], process = "laptop 1") => ({
-    async request<T>() {
+  const api = (operation: string, ages: number[], process = "laptop 1") =>
+    new CannedApi(() => {
       const renewTime = new Date(Date.now() - ages.shift()! * 1000).toISOString();
       const annotations = {
         "croft.internal/operation": operation,
         "croft.internal/process": process,
       };
       const spec = { holderIdentity: `wiki/${operation}`, renewTime, leaseDurationSeconds: 90 };
-      return { items: [{ metadata: { annotations }, spec }] } as T;
-    },
-  });
+      return { items: [{ metadata: { annotations }, spec }] };
+    });
   /** Linux has no such PID. */
   const ended = thisProcess().replace(/\d+$/, String(2 ** 22 + 1));
 

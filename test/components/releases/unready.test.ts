@@ -4,6 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { unreadyPods } from "#components/releases/kinds/release-objects/unready";
+import { CannedApi } from "../kubernetes/canned-api";
 
 const manifest = `apiVersion: apps/v1
 kind: Deployment
@@ -35,7 +36,7 @@ async function reported(pods: readonly object[], ofJob: readonly object[] = []) 
     "/api/v1/namespaces/web/pods?labelSelector=app%3Dpage%2Cpart%3Dfront": pods,
     "/api/v1/namespaces/site/pods?labelSelector=job-name%3Donce": ofJob,
   };
-  return unreadyPods((path) => Promise.resolve({ items: lists[path] }), record);
+  return unreadyPods(new CannedApi(({ path }) => ({ items: lists[path] })), record);
 }
 
 const placed = { type: "PodScheduled", status: "True" };

@@ -19,6 +19,7 @@ import { recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { phaseOf } from "#components/releases/upgrade/phase";
 import { postgresWarnings } from "#components/releases/charts/changes";
 import { layoutOf } from "#components/releases/upgrade/postgres/layout";
+import { CannedApi } from "../kubernetes/canned-api";
 
 const app = { image: "wordpress:6.8", ports: [80] };
 const db = {
@@ -287,7 +288,7 @@ test.each([
     },
   };
   const named = { release: "wiki", namespace: "wiki" };
-  expect(await progressOf(async (path) => objects[path], named)).toEqual({
+  expect(await progressOf(new CannedApi(({ path }) => objects[path]), named)).toEqual({
     record,
     images: image,
     ...flags,

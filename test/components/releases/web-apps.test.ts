@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import type { Get } from "#components/kubernetes/live/api/helm-records";
-import { askWebApps } from "#components/releases/upgrade/web-apps";
+import { askWebApps } from "#components/releases/readiness/web-apps";
+import { CannedApi } from "../kubernetes/canned-api";
 import { access, FakeSession, type Hosts } from "../kubernetes/fake-session";
 
 const app = { hostname: "wiki.home.internal", path: "/", service: "wiki", port: 80 };
 const pods = { wiki: { address: "10.244.0.7", nodes: ["one"] } };
-const get: Get = () => Promise.reject(new Error("the new pod is known"));
+const api = new CannedApi(() => Promise.reject(new Error("the new pod is known")));
 
 const ask = (hosts: Hosts) =>
-  askWebApps({ get, session: new FakeSession(hosts) }, [access("one")], "web", [app], pods);
+  askWebApps(new FakeSession(hosts), api, [access("one")], "web", [app], pods);
 
 test.each([
-  ["200", 200],
-  ["000", 0],
+  ["code: 200", 200],
+  ["code: 000", 0],
 ])("a web app for which curl prints %s has the status %d", async (stdout, status) => {
   expect(await ask({ one: { stdout } })).toEqual([{ url: "https://wiki.home.internal", status }]);
 });

@@ -1,4 +1,9 @@
 import { inMesh } from "#components/common/metrics-ports";
+import {
+  isAnswer,
+  parseTranscript,
+  type Transcript,
+} from "#components/releases/readiness/web-apps";
 import { shellScripts } from "#provider/shell-file";
 import { exposedPorts, entryHostsOf } from "../../ports/exposed-ports";
 import { probePathOf, type Route, urlOf, runningRoutes } from "../plan";
@@ -79,17 +84,10 @@ function webAppsOf(site: Site): WebApp[] {
   return [...named, ...plain];
 }
 
-/** What `request` of health.sh prints, by name. It is empty for a request that was not made. */
-type Response = Readonly<Record<string, string>>;
-
-function responseOf(fact: string | undefined): Response {
-  return Object.fromEntries(rows(fact).map((row) => row.split(/: (.*)/, 2) as [string, string]));
-}
-
 /** One from each host that was asked for any web app. */
-export function responsesTo(survey: Survey, route: Route): Response[] {
+export function responsesTo(survey: Survey, route: Route): Transcript[] {
   const url = probeUrlOf(route);
-  return askedFor(survey, QUESTION).map(({ facts }) => responseOf(facts[url]));
+  return askedFor(survey, QUESTION).map(({ facts }) => parseTranscript(facts[url]));
 }
 
 /** Whether the cluster has no Ingress for a route, as before the first start of its release. False if that is unknown. */
@@ -134,13 +132,12 @@ function explain(
   };
 }
 
-const wasSent = (response: Response) => Number(response["bytes sent"]) > 0;
+const wasSent = (response: Transcript) => Number(response["bytes sent"]) > 0;
 
 /** @param proxyWorks whether the host could send any of its requests */
-function stateOf(response: Response, proxyWorks: boolean): "up" | "down" | "unknown" {
+function stateOf(response: Transcript, proxyWorks: boolean): "up" | "down" | "unknown" {
   const code = Number(response["code"]);
-  // An application's own login, or one that has nothing at its path, is an answer.
-  if (code > 0) return code < 500 ? "up" : "down";
+  if (code > 0) return isAnswer({ status: code }) ? "up" : "down";
   if (response["exit"] === undefined) return "unknown";
   if (response["exit"] !== TIMED_OUT) return "down";
   // A reverse proxy that accepts only some connections in time is busy, which says nothing about the application.
@@ -167,7 +164,7 @@ export const webAppsTopic: Topic = {
     const asked = askedFor(survey, QUESTION).map(({ host, facts }) => ({
       host,
       facts,
-      proxyWorks: Object.values(facts).map(responseOf).some(wasSent),
+      proxyWorks: Object.values(facts).map(parseTranscript).some(wasSent),
     }));
     if (asked.length === 0) return unknown;
     const all = webAppsOf(survey.site).map((app) => {
@@ -175,7 +172,7 @@ export const webAppsTopic: Topic = {
         .filter(({ host }) => app.entries.includes(host))
         .map(({ host, facts, proxyWorks }) => {
           const fact = app.url(host);
-          const response = responseOf(facts[fact]);
+          const response = parseTranscript(facts[fact]);
           const code = Number(response["code"]);
           const isProxysOwn = code === 404 && app.route && isUnrouted(survey, app.route);
           const state = isProxysOwn ? "down" : stateOf(response, proxyWorks);

@@ -1,5 +1,6 @@
 . ../../live/node/node.sh
 
+# Facts `live` and `applied`, the result of a dry run. Objects leave the host only if they differ.
 # A comparison makes many requests, and an API without etcd lets each of them hang: `kubectl_with_timeout` puts one timeout on all of
 # them.
 compare_addon() {
@@ -8,15 +9,19 @@ compare_addon() {
   [ -n "$(member)" ] || exit $NO_MEMBER
   scratch
   code=0
-  printf '%s' "$objects" | kubectl_with_timeout diff $APPLY_FLAGS 2>"$tmp/why" || code=$?
+  printf '%s' "$objects" | kubectl_with_timeout diff $APPLY_FLAGS >/dev/null 2>"$tmp/why" || code=$?
   # An API that is ready is only busy, which is no reason to apply the objects again.
   if [ "$code" = 124 ] && ask /readyz | grep -q '^ok'; then
     code=0
-    printf '%s' "$objects" | timeout 60 kubectl --server "https://$server" diff $APPLY_FLAGS 2>"$tmp/why" || code=$?
+    printf '%s' "$objects" | timeout 60 kubectl --server "https://$server" diff $APPLY_FLAGS >/dev/null 2>"$tmp/why" || code=$?
   fi
   case $code in
     0) exit 0 ;;
-    1) live=$(printf '%s' "$objects" | kubectl_with_timeout get --ignore-not-found -o json -f -) && fact live "$live" && exit 0 ;;
+    1)
+      live=$(printf '%s' "$objects" | kubectl_with_timeout get --ignore-not-found -o json -f -) &&
+        applied=$(printf '%s' "$objects" | timeout 60 kubectl --server "https://$server" apply --dry-run=server -o json $APPLY_FLAGS) &&
+        fact live "$live" && fact applied "$applied" && exit 0
+      ;;
     124) echo "its API did not answer in time" >&2 ;;
   esac
   cat "$tmp/why" >&2

@@ -1,11 +1,10 @@
-import { parse } from "yaml";
 import type { HostAccess } from "#provider/access";
 import type { Answer, Kind, Live, Session } from "#provider/kind";
 import { poll } from "#provider/poll";
 import { shellScripts } from "#provider/shell-file";
 import { firstThenOthers } from "#provider/silence";
 import { RemoteError } from "#provider/ssh/errors";
-import { fieldsOf } from "../../live/api/fields";
+import { noMember } from "../../live/api/ssh";
 import { readyControlPlane, controlPlaneStatuses } from "../../live/membership/members";
 import { outlivedPods, restartOutlived } from "../../live/pods/outlived";
 import { nodeConstants } from "../../live/shell";
@@ -14,9 +13,6 @@ import { expandNodePeers } from "../../node-peers";
 import type { AddonInputs } from "./resource";
 
 const flags = "--server-side --force-conflicts --field-manager=croft -f -";
-
-/** Exit code of a host that is not a member of a cluster. */
-const noMember = 9;
 
 /** How long an update waits for the repair of the control planes. */
 const repairSeconds = 300;
@@ -65,7 +61,7 @@ export const kind: Kind<AddonInputs> = {
       outlivedPods(reader, declared.members),
     ]);
     const compared = results.find(({ answer }) => answer?.code === 0)?.answer;
-    if (compared) return live(declared, compared, outlived);
+    if (compared) return liveOf(declared, compared, outlived);
     const reasons = results.flatMap(({ access: { host }, answer }) => {
       if (answer === null) return [`${host} cannot be reached`];
       return answer.code === noMember ? [] : [`${host}: ${answer.stderr.trim()}`];
@@ -81,7 +77,8 @@ export const kind: Kind<AddonInputs> = {
   async update(session, olds, news) {
     const wasUnreachable = olds.comparison !== news.comparison;
     const through = await (wasUnreachable ? applyAfterOutage : applyObjects)(session, news);
-    await restartOutlived(session, news.members, workloadsOf(news));
+    const accounts = news.order.flatMap((key) => /^ServiceAccount (.*)/.exec(key)?.[1] ?? []);
+    await restartOutlived(session, news.members, accounts);
     const readers = staleReaders(olds, news).join("\n");
     if (readers !== "") await session.run(through, { ...restart, vars: { readers } });
     const gone = Object.keys(olds.objects).filter((key) => !(key in news.objects));
@@ -149,29 +146,15 @@ async function applyObjects(
   return through;
 }
 
-function live(
+function liveOf(
   declared: AddonInputs,
-  { stdout, facts }: Answer,
+  { facts: { live = "", applied = "" } }: Answer,
   outlived: Awaited<ReturnType<typeof outlivedPods>>,
 ): Live<AddonInputs> | undefined {
-  const objects = liveObjects(declared.objects, stdout, facts["live"] ?? "", outlived);
+  const objects = liveObjects(declared.objects, live, applied, outlived);
   return Object.keys(objects).length === 0 ? undefined : { inputs: { ...declared, objects } };
 }
 
 function documents({ objects, order }: Pick<AddonInputs, "objects" | "order">): string {
   return order.map((key) => expandNodePeers(objects[key] ?? "")).join("---\n");
-}
-
-/** Workloads among the objects, "DaemonSet/kube-flannel", by the service account of their pods, "NAMESPACE/ACCOUNT". */
-export function workloadsOf({ objects }: Pick<AddonInputs, "objects">): Record<string, string> {
-  return Object.fromEntries(
-    Object.values(objects).flatMap((text) => {
-      const object = fieldsOf(parse(text));
-      const { name, namespace } = fieldsOf(object["metadata"]);
-      const template = fieldsOf(fieldsOf(object["spec"])["template"]);
-      const account = fieldsOf(template["spec"])["serviceAccountName"];
-      const workload = `${String(object["kind"])}/${String(name)}`;
-      return account === undefined ? [] : [[`${String(namespace)}/${String(account)}`, workload]];
-    }),
-  );
 }

@@ -9,7 +9,7 @@ import {
   withPlacement,
 } from "./dns";
 import { annotated, annotationsOf, type Fields, fieldsOf, without } from "../api/fields";
-import { differingFields } from "./object-differences";
+import { differingFields } from "../api/differences";
 
 /** Some of the objects that kubeadm creates in the cluster. */
 interface Part {
@@ -70,11 +70,8 @@ export const parts: readonly Part[] = [
 
 export const objects = parts.flatMap((part) => part.objects);
 
-/** The workload that runs as each service account, by "NAMESPACE/ACCOUNT". */
-export const workloads = {
-  "kube-system/coredns": "Deployment/coredns",
-  "kube-system/kube-proxy": "DaemonSet/kube-proxy",
-};
+/** The service accounts of the workloads. */
+export const accounts = ["kube-system/coredns", "kube-system/kube-proxy"];
 
 /** What a control plane uploads again when its configuration has changed. */
 export const joinConfiguration = ["ConfigMap/kubeadm-config", "ConfigMap/kubelet-config"];

@@ -13,7 +13,7 @@ import {
   objects,
   parts,
   placementIn,
-  workloads,
+  accounts,
 } from "./addon-objects";
 import { administrators, bindAdministrators } from "./administrators";
 import type { Dns } from "./dns";
@@ -62,7 +62,7 @@ export async function addonsStatus(
     };
   const living = dnsIn(found, declared);
   const { missing, edits, unknown } = faultsOf(found, living);
-  const stalePods = Object.keys(workloads).flatMap((account) => outlived[account] ?? []);
+  const stalePods = accounts.flatMap((account) => outlived[account] ?? []);
   const problems = [
     ...(missing.length === 0 ? [] : [`missing: ${missing.join(", ")}`]),
     ...(edits.length === 0 ? [] : [`edited: ${edits.join("; ")}`]),
@@ -107,7 +107,7 @@ export async function restoreAddons(
     // kubeadm has just created its own.
     await restoreEdited(session, members, (await fetchAddons(session, members)).found, dns);
   }
-  await restartOutlived(session, members, workloads);
+  await restartOutlived(session, members, accounts);
 }
 
 /** Restores those of the found objects that were edited. @returns what was wrong */

@@ -1,6 +1,4 @@
-import { Connections } from "./connections";
 import type { Answer } from "./exchange";
-import type { Credentials } from "./kubeconfig";
 
 /** The API did not answer, or asked to try again later. */
 export class SilentApiError extends Error {
@@ -35,55 +33,24 @@ export interface Request {
   readonly type?: string;
 }
 
-/** The connections of all that are open, by server and credentials. A preview has one for each release. */
-const shared = new Map<
-  string,
-  { readonly connections: Connections; readonly users: Set<KubernetesApi> }
->();
-
-/** Long enough for a Raspberry Pi that is busy. */
-const defaultMilliseconds = 10_000;
-
 /** Status codes by which a load balancer or a starting API server asks the client to retry later. */
 const retryLater = new Set([429, 502, 503, 504]);
 
+const json = "application/json";
+
 /**
- * Requests from the workstation to one API server, over keep-alive connections. Close it, or its connections stay open. The
- * first of its requests that gets no response aborts its others, since each would only wait for its own timeout.
+ * The Kubernetes API, by paths. Its transports are `HttpsApi` and `SshApi`. A request answers
+ * undefined if its object does not exist, and throws SilentApiError or RefusedError.
  *
  * `@kubernetes/client-node` is not used, since every preview would wait for it to load.
  */
-export class KubernetesApi {
-  private readonly key: string;
-  private readonly connections: Connections;
-  private readonly silence = new AbortController();
+export abstract class KubernetesApi {
+  /** For messages, and for telling two APIs apart. */
+  abstract readonly server: string;
 
-  /**
-   * @param server instead of the credentials' own, with the same certificate
-   * @param name in the server's certificate. @default the address itself
-   * @param milliseconds for each request
-   */
-  constructor(
-    private readonly credentials: Credentials,
-    readonly server = credentials.server,
-    name?: string,
-    private readonly milliseconds = defaultMilliseconds,
-  ) {
-    this.key = JSON.stringify([server, name, ...Object.values(credentials.tls).map(String)]);
-    const tls = { ...credentials.tls, ...(name === undefined ? {} : { servername: name }) };
-    const entry = shared.get(this.key) ?? {
-      connections: new Connections(server, tls),
-      users: new Set(),
-    };
-    shared.set(this.key, entry);
-    entry.users.add(this);
-    this.connections = entry.connections;
-  }
+  /** @throws SilentApiError */
+  protected abstract send(request: Request): Promise<Answer>;
 
-  /**
-   * One request, answered as JSON; undefined if the object does not exist.
-   * @throws SilentApiError, RefusedError
-   */
   async request<T>(request: Request): Promise<T | undefined> {
     const { status, body } = await this.send(request);
     if (status === 404) return undefined;
@@ -94,45 +61,46 @@ export class KubernetesApi {
     throw new RefusedError(status, reason, message);
   }
 
-  /** A response that is plain text, such as a container's log; undefined if the API has none. @throws SilentApiError */
+  get<T>(path: string, accept = json): Promise<T | undefined> {
+    return this.request({ method: "GET", path, accept });
+  }
+
+  /** The objects of a collection. */
+  async list<T>(path: string): Promise<readonly T[]> {
+    return (await this.get<{ readonly items?: readonly T[] }>(path))?.items ?? [];
+  }
+
+  /** A response that is plain text, such as a container's log; undefined if the API has none. */
   async text(path: string): Promise<string | undefined> {
-    const request = { method: "GET", path, accept: "*/*" } as const;
-    const { status, body } = await this.send(request);
+    const { status, body } = await this.send({ method: "GET", path, accept: "*/*" });
     return status === 200 ? body : undefined;
   }
 
-  close(): void {
-    this.silent("closed");
-    const users = shared.get(this.key)?.users;
-    if (!users?.delete(this) || users.size > 0) return;
-    shared.delete(this.key);
-    this.connections.close();
+  create<T>(collection: string, body: unknown): Promise<T | undefined> {
+    return this.request({ method: "POST", path: collection, type: json, body });
   }
 
-  private silent(reason: string): SilentApiError {
-    const error = new SilentApiError(this.server, reason);
-    this.silence.abort(error);
-    return error;
+  replace<T>(path: string, body: unknown): Promise<T | undefined> {
+    return this.request({ method: "PUT", path, type: json, body });
   }
 
-  private async send(request: Request): Promise<Answer> {
-    const { method, path, accept = "application/json", body, type } = request;
-    const { token } = this.credentials;
-    const headers = {
-      accept,
-      ...(type === undefined ? {} : { "content-type": type }),
-      ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
-    };
-    const { signal } = this.silence;
-    signal.throwIfAborted();
-    const options = { method, headers, signal };
-    const text = body === undefined ? undefined : JSON.stringify(body);
-    try {
-      return await this.connections.exchange(path, options, this.milliseconds, text);
-    } catch (error) {
-      signal.throwIfAborted();
-      throw this.silent((error as Error).message);
-    }
+  /** A merge patch, which replaces lists as a whole. */
+  patch<T>(path: string, body: unknown): Promise<T | undefined> {
+    return this.request({ method: "PATCH", path, type: "application/merge-patch+json", body });
+  }
+
+  /** A server-side apply, which takes the object's fields from other managers. */
+  apply<T>(path: string, body: unknown, query: string): Promise<T | undefined> {
+    const type = "application/apply-patch+yaml";
+    return this.request({ method: "PATCH", path: `${path}?${query}&force=true`, type, body });
+  }
+
+  async delete(path: string): Promise<void> {
+    await this.request({ method: "DELETE", path });
+  }
+
+  protected silent(reason: string): SilentApiError {
+    return new SilentApiError(this.server, reason);
   }
 }
 
@@ -141,5 +109,29 @@ function parsed(body: string): unknown {
     return JSON.parse(body);
   } catch {
     return undefined;
+  }
+}
+
+/** An object of one of Kubernetes' own kinds, whose collection has the kind's regular plural. */
+interface Builtin {
+  readonly apiVersion: string;
+  readonly kind: string;
+  readonly metadata: { readonly name: string; readonly namespace?: string };
+}
+
+/** Creates or updates objects, in their order. @throws Error if a namespace does not exist */
+export async function applyAll(api: KubernetesApi, objects: readonly object[]): Promise<void> {
+  for (const object of objects) {
+    const {
+      apiVersion,
+      kind,
+      metadata: { name, namespace },
+    } = object as Builtin;
+    const group = apiVersion.includes("/") ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
+    const plural = `${kind.toLowerCase().replace(/y$/, "ie")}s`;
+    const path = `${group}${namespace ? `/namespaces/${namespace}` : ""}/${plural}/${name}`;
+    // Earlier versions have written them with kubectl, under its name.
+    if ((await api.apply(path, object, "fieldManager=kubectl")) === undefined)
+      throw new Error(`${kind} ${name} cannot be created without the namespace ${namespace}`);
   }
 }

@@ -48,15 +48,6 @@ export const isUnfinished = (status: string) => status.startsWith("pending-");
 /** Whether its objects are gone or going, and only the record is left: "uninstalling", "uninstalled". */
 export const isUninstalled = (status: string) => status.startsWith("uninstall");
 
-/** Requests JSON of this media type from the API; undefined if the object does not exist. */
-export type Get = (path: string, accept: string) => Promise<unknown>;
-
-/** Reads Helm's records through this API. */
-export const getFrom =
-  (api: KubernetesApi): Get =>
-  (path, accept) =>
-    api.request({ method: "GET", path, accept });
-
 /** Labels without the content: a release has up to ten records, of up to a megabyte each. */
 const labelsOnly = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1";
 
@@ -68,14 +59,13 @@ interface Listed {
 
 /** All revisions of a release, the newest first. */
 export async function listRevisions(
-  get: Get,
+  api: Pick<KubernetesApi, "get">,
   namespace: string,
   release: string,
 ): Promise<Revision[]> {
   const secrets = `/api/v1/namespaces/${encodeURIComponent(namespace)}/secrets`;
   const selector = encodeURIComponent(`owner=helm,name=${release}`);
-  const list = (await get(`${secrets}?labelSelector=${selector}`, labelsOnly)) as
-    Listed | undefined;
+  const list = await api.get<Listed>(`${secrets}?labelSelector=${selector}`, labelsOnly);
   return (list?.items ?? [])
     .map(({ metadata: { name, labels, annotations = {} } }) => ({
       path: `${secrets}/${name}`,
@@ -87,19 +77,18 @@ export async function listRevisions(
 }
 
 /** Whether any release of the cluster has an unfinished revision. */
-export async function isHelmRunning(get: Get): Promise<boolean> {
+export async function isHelmRunning(api: KubernetesApi): Promise<boolean> {
   const selector = encodeURIComponent("owner=helm,status in (pending-install,pending-upgrade)");
-  const list = (await get(`/api/v1/secrets?labelSelector=${selector}`, labelsOnly)) as Listed;
-  return Boolean(list.items?.length);
+  const list = await api.get<Listed>(`/api/v1/secrets?labelSelector=${selector}`, labelsOnly);
+  return Boolean(list?.items?.length);
 }
 
 /** The content of a revision; undefined if it has none, or has been deleted meanwhile. */
 export async function storedRelease(
-  get: Get,
+  api: Pick<KubernetesApi, "get">,
   { path }: Pick<Revision, "path">,
 ): Promise<StoredRelease | undefined> {
-  const secret = (await get(path, "application/json")) as
-    { readonly data?: { readonly release: string } } | undefined;
+  const secret = await api.get<{ readonly data?: { readonly release: string } }>(path);
   return secret?.data && decoded(secret.data.release);
 }
 

@@ -21,3 +21,8 @@ export type Metadata<Present extends keyof meta.v1.ObjectMeta = "name"> = FromAp
   meta.v1.ObjectMeta,
   Present
 >;
+
+export interface EndpointSlice {
+  readonly metadata: Metadata;
+  readonly endpoints?: readonly { addresses: readonly string[]; nodeName?: string }[] | null;
+}

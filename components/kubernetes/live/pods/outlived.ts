@@ -1,18 +1,14 @@
 import type { HostAccess } from "#provider/access";
 import type { Reader, Session } from "#provider/kind";
-import { shellScripts } from "#provider/shell-file";
 import { rows, words } from "#provider/text";
-import { readyControlPlane } from "../membership/members";
+import { SshApi } from "../api/ssh";
 import { factsOfPods } from "./pods";
-import { nodeConstants } from "../shell";
-
-const script = shellScripts(__dirname, "../objects.sh", nodeConstants);
-const restart = { text: script("restart_outlived") };
+import { renewOutlived } from "./replace";
 
 /**
  * Pods that are older than their service account, by "NAMESPACE/ACCOUNT"; none if no API answers. A service account that
  * was deleted and recreated is a different one for the API, which refuses the tokens of the former. The kubelet refreshes
- * a pod's token only after 48 minutes.
+ * a pod's token only after 48 minutes. One listing serves all add-ons, which share it in a preview.
  */
 export async function outlivedPods(
   reader: Reader,
@@ -28,21 +24,15 @@ export async function outlivedPods(
   );
 }
 
-/**
- * Recreates the pods of these workloads that are older than their service account.
- * @param workloads "DaemonSet/kube-proxy", by "NAMESPACE/ACCOUNT"
- */
+/** Recreates the pods that are older than one of these service accounts, "NAMESPACE/ACCOUNT". */
 export async function restartOutlived(
   session: Session,
   members: readonly HostAccess[],
-  workloads: Readonly<Record<string, string>>,
+  accounts: readonly string[],
 ): Promise<void> {
   const outlived = await outlivedPods(session, members);
-  const due = Object.entries(workloads).flatMap(([account, workload]) =>
-    (outlived[account] ?? []).map((pod) => `${account.split("/")[0]} ${pod} ${workload}`),
-  );
-  if (due.length === 0) return;
-  const through = await readyControlPlane(session, members);
-  const vars = { pods: due.join("\n") };
-  await session.run(through, { ...restart, vars }, { timeoutSeconds: 1200 });
+  for (const account of accounts.filter((name) => name in outlived)) {
+    const path = `/api/v1/namespaces/${account.replace("/", "/serviceaccounts/")}`;
+    await renewOutlived(session, await SshApi.through(session, members), path);
+  }
 }

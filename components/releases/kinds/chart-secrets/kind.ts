@@ -1,6 +1,6 @@
+import { withApi } from "#components/kubernetes/live/api/https";
 import type { Kind, Session } from "#provider/kind";
 import { keep, liveSecrets, readKept, unkept } from "../../live/chart/secrets";
-import { withApi } from "../../live/with-api";
 import type { ChartSecretsInputs } from "./resource";
 
 export const kind: Kind<ChartSecretsInputs> = {
@@ -39,9 +39,7 @@ export const kind: Kind<ChartSecretsInputs> = {
 };
 
 function secretsOf({ kubeconfig, namespace, generated }: ChartSecretsInputs) {
-  return withApi(kubeconfig, (api) =>
-    liveSecrets((path) => api.request({ method: "GET", path }), namespace, generated),
-  );
+  return withApi(kubeconfig, (api) => liveSecrets(api, namespace, generated));
 }
 
 async function save(session: Session, inputs: ChartSecretsInputs): Promise<void> {

@@ -1,3 +1,4 @@
+import { withApi } from "#components/kubernetes/live/api/https";
 import type { Kind, Session } from "#provider/kind";
 import { poll, pollUntil } from "#provider/poll";
 import {
@@ -6,8 +7,6 @@ import {
   SilentApiError,
 } from "#components/kubernetes/live/api/api";
 import { deleteUsers } from "../../live/claims";
-import { itemsAt } from "../../upgrade/cluster";
-import { withApi } from "../../live/with-api";
 import {
   type Binding,
   isForeign,
@@ -61,8 +60,7 @@ export const kind: Kind<ChartVolumesInputs> = {
 };
 
 async function readBindings(api: KubernetesApi): Promise<(claim: string) => Binding> {
-  const list = (collection: string) =>
-    itemsAt<Stored>((path) => api.request({ method: "GET", path }), collection);
+  const list = (collection: string) => api.list<Stored>(collection);
   const [claims, volumes] = await Promise.all([
     list("/api/v1/persistentvolumeclaims"),
     list(volumesPath),
@@ -108,8 +106,7 @@ async function bind(
   const [namespace = "", own = ""] = name.split("/");
   const claimsPath = `/api/v1/namespaces/${namespace}/persistentvolumeclaims`;
   const claimPath = `${claimsPath}/${own}`;
-  const post = (path: string, body: object) =>
-    api.request({ method: "POST", path, body, type: "application/json" });
+  const post = (path: string, body: object) => api.create(path, body);
   const until = async (
     path: string,
     what: string,
@@ -117,14 +114,14 @@ async function bind(
     seconds = TIMEOUT_SECONDS,
   ) => {
     session.progress(`waiting for ${what}`);
-    const check = async () => holds(await api.request<Stored>({ method: "GET", path }));
+    const check = async () => holds(await api.get<Stored>(path));
     if (!(await pollUntil(session, seconds, check)))
       throw new Error(
         `waited ${seconds} s for ${what}; \`npx croft kubectl -- -n ${namespace} describe pvc ${own}\` says why`,
       );
   };
   if (claim && bound) {
-    await api.request({ method: "DELETE", path: claimPath });
+    await api.delete(claimPath);
     const seconds = await deleteUsers(api, namespace, own);
     await until(
       claimPath,
@@ -135,7 +132,7 @@ async function bind(
   }
   for (const { metadata } of volumes.filter((volume) => isLocal(volume.metadata.name))) {
     const path = `${volumesPath}/${metadata.name}`;
-    await api.request({ method: "DELETE", path });
+    await api.delete(path);
     await until(path, `the former volume of ${name} to be gone`, (found) => found === undefined);
   }
   if (local) await post(volumesPath, renderVolume(name, local));

@@ -1,20 +1,20 @@
+import { withApi } from "#components/kubernetes/live/api/https";
 import type { Session } from "#provider/kind";
-import { getFrom, listRevisions } from "#components/kubernetes/live/api/helm-records";
+import { listRevisions } from "#components/kubernetes/live/api/helm-records";
 import { containersOf, type Pod } from "#components/kubernetes/live/pods/pod";
 import { startUndeclared } from "../../install/undeclared-replicas";
 import { restartMarked } from "../../live/chart/restart";
-import { withApi } from "../../live/with-api";
 import { checkEdit } from "../../upgrade/edits";
 import { finishUpgrade } from "../../upgrade/finish";
-import { rollbackAdvice } from "../../upgrade/inputs";
+import { rollbackAdvice, upCommand } from "../../upgrade/inputs";
 import { readRecord } from "../../upgrade/record";
-import type { NewPods } from "../../upgrade/web-apps";
+import type { NewPods } from "../../readiness/web-apps";
 import { repeatsDeployed } from "#components/migrations/release-check";
 import { newestRevision } from "../../live/record";
-import { awaitReady, NotReadyError } from "./await-ready";
+import { awaitReady, NotReadyError } from "../../readiness/await-ready";
 import { hasPassed, markPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
-import { awaitedObjects } from "./rollout";
+import { awaitedObjects } from "../../readiness/rollout";
 
 /**
  * Everything after Helm.
@@ -28,10 +28,7 @@ export async function checkRelease(
 ): Promise<void> {
   const { release, namespace, kubeconfig } = inputs;
   const [record, [newest]] = await withApi(kubeconfig, (api) =>
-    Promise.all([
-      readRecord(getFrom(api), inputs),
-      listRevisions(getFrom(api), namespace, release),
-    ]),
+    Promise.all([readRecord(api, inputs), listRevisions(api, namespace, release)]),
   );
   if (record === undefined && newest !== undefined && hasPassed(newest)) return;
   if (record === undefined)
@@ -56,7 +53,7 @@ async function awaitEdited(
 async function awaitUpgraded(session: Session, inputs: ReleaseCheckInputs): Promise<NewPods> {
   if (inputs.isChart)
     await withApi(inputs.kubeconfig, async (api) => {
-      const newest = await newestRevision(getFrom(api), inputs);
+      const newest = await newestRevision(api, inputs);
       if (newest !== undefined) await startUndeclared(api, newest);
     });
   return awaitPods(session, inputs, false).catch((error: unknown) => {
@@ -72,12 +69,17 @@ async function awaitPods(
   hasBeenReady: boolean,
 ): Promise<NewPods> {
   const { kubeconfig, isChart } = inputs;
-  const newest = await withApi(kubeconfig, (api) => newestRevision(getFrom(api), inputs));
+  const newest = await withApi(kubeconfig, (api) => newestRevision(api, inputs));
   const objects = newest === undefined ? [] : awaitedObjects(newest);
   const isRestarted =
     isChart && (await withApi(kubeconfig, (api) => restartMarked(api, objects, inputs)));
   if (hasBeenReady && !isRestarted) return {};
-  const pods = await awaitReady(session, inputs, objects);
+  const { release, upgrade } = inputs;
+  const slowAdvice =
+    `Nothing was interrupted. If it only needs more time, \`${upCommand(release, upgrade)}\` waits ` +
+    `again and restarts nothing, and \`timeout\` of ${release} makes a run wait longer.`;
+  const awaited = { ...inputs, nodes: upgrade.nodes.map(({ access }) => access), slowAdvice };
+  const pods = await awaitReady(session, (work) => withApi(kubeconfig, work), awaited, objects);
   return isChart ? {} : byService(pods);
 }
 

@@ -1,8 +1,8 @@
+import { withApi } from "#components/kubernetes/live/api/https";
 import type { Kind, Session } from "#provider/kind";
-import { getFrom, listRevisions } from "#components/kubernetes/live/api/helm-records";
+import { listRevisions } from "#components/kubernetes/live/api/helm-records";
 import { asActivity, awaitOtherReleases } from "../../install/activity";
 import { watchRemoval } from "../../live/chart/removal";
-import { withApi } from "../../live/with-api";
 import { readRecord } from "../../upgrade/record";
 import { hasRevision, isDigest } from "#components/migrations/release-check";
 import { checkRelease } from "./check";
@@ -46,8 +46,8 @@ export const kind: Kind<ReleaseCheckInputs> = {
     const unknown = Boolean(timeoutSeconds) && "unknown";
     const found = await withApi(declared.kubeconfig, async (api): Promise<Found> => {
       const [record, [newest]] = await Promise.all([
-        readRecord(getFrom(api), declared),
-        isMarked ? listRevisions(getFrom(api), namespace, release) : [],
+        readRecord(api, declared),
+        isMarked ? listRevisions(api, namespace, release) : [],
       ]);
       if (newest === undefined) return { unfinished: record !== undefined || unknown };
       return {

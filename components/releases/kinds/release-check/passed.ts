@@ -15,7 +15,7 @@ export const markUnchecked = (api: KubernetesApi, revision: Revision) =>
 
 async function annotate(api: KubernetesApi, { path }: Revision, value: string | null) {
   const body = { metadata: { annotations: { [checkedAnnotation]: value } } };
-  await api.request({ method: "PATCH", path, type: "application/merge-patch+json", body });
+  await api.patch(path, body);
 }
 
 /** "web/7". In another namespace, the revisions of a release count from 1 again. */

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
+import { withApi } from "#components/kubernetes/live/api/https";
 import { projectFolder } from "#inventory/project";
 import type { Kind, Session } from "#provider/kind";
 import { poll } from "#provider/poll";
@@ -15,7 +16,6 @@ import {
   without,
 } from "#components/kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
-import { withApi } from "../../live/with-api";
 import {
   originOf,
   otherOwner,
@@ -106,13 +106,12 @@ export const kind: Kind<ReleaseCrdsInputs> = {
         : [];
     }),
 
-  create: applyAll,
-  update: (session, _olds, news) => applyAll(session, news),
+  create: applyDefinitions,
+  update: (session, _olds, news) => applyDefinitions(session, news),
   delete: () => Promise.resolve(),
 };
 
-const get = (api: KubernetesApi, name: string) =>
-  api.request<Fields>({ method: "GET", path: `${collection}/${name}` });
+const get = (api: KubernetesApi, name: string) => api.get<Fields>(`${collection}/${name}`);
 
 /** Without Helm's marks, which would make them look like templates of the release. */
 function definitionsOf({ file }: ReleaseCrdsInputs): Definition[] {
@@ -160,23 +159,12 @@ async function eachPending(
 
 /** It fails with a conflict if somebody else has written the CRD since it was read. */
 function write(api: KubernetesApi, wanted: Definition, live: Fields | undefined, query = "") {
-  if (live === undefined)
-    return api.request<Fields>({
-      method: "POST",
-      path: collection + query,
-      type: "application/json",
-      body: wanted,
-    });
+  if (live === undefined) return api.create<Fields>(collection + query, wanted);
   const body = {
     ...wanted,
     metadata: { ...wanted.metadata, resourceVersion: at(live, "metadata.resourceVersion") },
   };
-  return api.request<Fields>({
-    method: "PATCH",
-    path: `${collection}/${wanted.metadata.name}${query}`,
-    type: "application/merge-patch+json",
-    body,
-  });
+  return api.patch<Fields>(`${collection}/${wanted.metadata.name}${query}`, body);
 }
 
 /** @returns true once the CRD is as it should be, and the API serves it */
@@ -208,7 +196,7 @@ async function apply(
   return undefined;
 }
 
-async function applyAll(session: Session, inputs: ReleaseCrdsInputs): Promise<void> {
+async function applyDefinitions(session: Session, inputs: ReleaseCrdsInputs): Promise<void> {
   const all = definitionsOf(inputs);
   for (const [index, wanted] of all.entries()) {
     const { name } = wanted.metadata;

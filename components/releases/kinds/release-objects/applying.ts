@@ -33,15 +33,9 @@ export async function applyReleased(
   mode: WriteMode = { dryRun: false },
 ): Promise<Applied> {
   const query = queryOf(mode);
-  const applied = await send(
-    api,
-    "PATCH",
-    `${path}?${query}&force=true`,
-    "apply-patch+yaml",
-    object,
-  );
+  const applied = await outcomeOf(api.apply(path, object, query));
   if ("object" in applied || !mayMerge.has(applied.refusal.status)) return applied;
-  const merged = await send(api, "PATCH", `${path}?${query}`, "merge-patch+json", object);
+  const merged = await outcomeOf(api.patch(`${path}?${query}`, object));
   return "object" in merged ? merged : applied;
 }
 
@@ -58,7 +52,7 @@ export function createReleased(
   object: Released,
 ): Promise<Applied> {
   const collection = path.slice(0, path.lastIndexOf("/"));
-  return send(api, "POST", `${collection}?fieldManager=${manager}`, "json", object);
+  return outcomeOf(api.create(`${collection}?fieldManager=${manager}`, object));
 }
 
 /**
@@ -72,23 +66,12 @@ export function replaceObject(
   mode: WriteMode,
 ): Promise<Applied> {
   const metadata = without(fieldsOf(object["metadata"]), "resourceVersion");
-  return send(api, "PUT", `${path}?${queryOf(mode)}`, "json", { ...object, metadata });
+  return outcomeOf(api.replace(`${path}?${queryOf(mode)}`, { ...object, metadata }));
 }
 
-async function send(
-  api: KubernetesApi,
-  method: "PATCH" | "POST" | "PUT",
-  path: string,
-  type: string,
-  body: Fields,
-): Promise<Applied> {
+async function outcomeOf(request: Promise<Fields | undefined>): Promise<Applied> {
   try {
-    const object = await api.request<Readonly<Record<string, unknown>>>({
-      method,
-      path,
-      type: `application/${type}`,
-      body,
-    });
+    const object = await request;
     return object === undefined
       ? { refusal: new RefusedError(404, "NotFound", "its namespace or kind does not exist") }
       : { object };

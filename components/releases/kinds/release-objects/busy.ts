@@ -13,7 +13,7 @@ import {
   refuseIfRunsPulumi,
 } from "#components/data/lifecycle/lease";
 
-type Api = Pick<KubernetesApi, "request">;
+type Api = Pick<KubernetesApi, "get" | "delete">;
 
 /**
  * The Lease of an operation on the release that is not a part of this run. That of an upgrade is, since a stack has one run at a time.
@@ -22,7 +22,7 @@ type Api = Pick<KubernetesApi, "request">;
 export async function foreignLease(api: Api, release: string): Promise<Lease | undefined> {
   const selector = encodeURIComponent(`${leaseLabel}=${release}`);
   const path = `${leasesPath}?labelSelector=${selector}`;
-  const list = await api.request<{ readonly items?: readonly Lease[] }>({ method: "GET", path });
+  const list = await api.get<{ readonly items?: readonly Lease[] }>(path);
   return list?.items?.find(
     (lease) =>
       isLive(lease) &&
@@ -54,7 +54,7 @@ export async function awaitForeignLease(
 /** After Helm has failed, no ReleaseCheck follows that would free the Lease. Without it, the backup's host starts what is still stopped. */
 export async function freeUpgradeLease(api: Api, release: string): Promise<void> {
   const path = leasePath(release);
-  const lease = await api.request<Lease>({ method: "GET", path });
+  const lease = await api.get<Lease>(path);
   if (lease === undefined || operationOf(lease) !== "upgrade") return;
-  await api.request({ method: "DELETE", path });
+  await api.delete(path);
 }

@@ -3,7 +3,7 @@
  * apply nor Helm's patch would remove it. The API fills in the defaults of a replaced container, so those are no difference.
  */
 import { isMapping } from "#inventory/is-mapping";
-import { differingFields } from "#components/kubernetes/live/addons/object-differences";
+import { differingFields } from "#components/kubernetes/live/api/differences";
 import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { type Fields, fieldsOf } from "#components/kubernetes/live/api/fields";
 import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
@@ -52,7 +52,7 @@ export async function resetContainers(
   for (const object of releasedObjects(manifest, name, namespace)) {
     if (!ownsContainers(stored, object)) continue;
     const { path } = (await resources.placeOf(object, namespace))!;
-    const live = await api.request<Fields>({ method: "GET", path });
+    const live = await api.get<Fields>(path);
     if (live === undefined) continue;
     const wanted = mapContainers(live, object, ({ image }, released) => ({ ...released, image }));
     const result = await replaceObject(api, path, wanted, mode);

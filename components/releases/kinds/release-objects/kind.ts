@@ -1,8 +1,8 @@
+import type { HttpsApi} from "#components/kubernetes/live/api/https";
+import { withApi } from "#components/kubernetes/live/api/https";
 import { containsUnknown } from "#provider/grpc/sentinels";
 import type { Kind, Live, Properties, Reader, Session } from "#provider/kind";
-import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import {
-  getFrom,
   listRevisions,
   type Revision,
   type StoredRelease,
@@ -17,7 +17,6 @@ import { awaitRemoval } from "../../live/chart/removal";
 import { markUsersOfOwnSecret } from "../../live/chart/restart";
 import { missingPaths } from "../../live/missing-paths";
 import { repairedWorkloads, unkeptRefusals } from "../../live/unkept-data";
-import { withApi } from "../../live/with-api";
 import { beginUpgrade } from "../../upgrade/begin";
 import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
 import { awaitForeignLease } from "./busy";
@@ -140,7 +139,7 @@ export const kind: Kind<ReleaseObjectsInputs> = {
     const outputs = await asActivity(() => reconcile(session, news, olds.values));
     if (changesOwnSecret(olds, news))
       await withApi(news.kubeconfig, async (api) => {
-        const newest = await newestRevision(getFrom(api), news);
+        const newest = await newestRevision(api, news);
         if (newest !== undefined) await markUsersOfOwnSecret(api, newest);
       });
     return { ...outputs, ...takenOverAs(news) };
@@ -154,7 +153,7 @@ async function isLeftInDefault(declared: ReleaseObjectsInputs): Promise<boolean>
   const { release, namespace, kubeconfig, upgrade } = declared;
   if (!upgrade.hasImpliedNamespace || namespace === "default" || containsUnknown(kubeconfig))
     return false;
-  const revisions = withApi(kubeconfig, (api) => listRevisions(getFrom(api), "default", release));
+  const revisions = withApi(kubeconfig, (api) => listRevisions(api, "default", release));
   return (await revisions.catch(() => [])).length > 0;
 }
 
@@ -255,7 +254,7 @@ function editedAndReplaced(
 /** Repairs the objects, and marks an unfinished revision as failed. @returns the release afterwards */
 async function repairObjects(
   session: Session,
-  api: KubernetesApi,
+  api: HttpsApi,
   inputs: ReleaseObjectsInputs,
   found: Found,
 ): Promise<Found> {
@@ -263,7 +262,7 @@ async function repairObjects(
   const { newest, pending, failed } = found;
   if (failed && wasApplied(failed)) await supersedeBy(api, failed);
   // Nobody knows which objects an unfinished revision has written, and Helm will patch from the last deployed one.
-  const former = pending && (await lastDeployed(getFrom(api), namespace, release));
+  const former = pending && (await lastDeployed(api, namespace, release));
   const surveyed = former ? await survey(api, former) : found.surveyed;
   // The version that Helm is about to replace must not start: the data may already be another's.
   const isReplaced = [newest, former].some((revision) => hasOtherVersions(revision, versions));

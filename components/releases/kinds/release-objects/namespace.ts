@@ -22,7 +22,7 @@ export async function awaitNamespace(
   let reasons = "";
   const free = await poll(session, timeoutSeconds, async () => {
     const path = `/api/v1/namespaces/${encodeURIComponent(name)}`;
-    const found = await api.request<Namespace>({ method: "GET", path });
+    const found = await api.get<Namespace>(path);
     if (found?.metadata.deletionTimestamp === undefined) return true;
     waited = true;
     const conditions = found.status?.conditions ?? [];

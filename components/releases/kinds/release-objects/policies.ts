@@ -4,7 +4,7 @@ import type { Released } from "../../live/manifest";
 
 /** The API accepts a NetworkPolicy whether or not anything enforces it, so nothing else warns the owner. */
 export async function policyWarnings(
-  api: Pick<KubernetesApi, "request">,
+  api: Pick<KubernetesApi, "get">,
   release: string,
   objects: readonly Released[],
 ): Promise<string[]> {
@@ -13,7 +13,7 @@ export async function policyWarnings(
     .map(({ metadata }) => metadata.name);
   if (names.length === 0) return [];
   const path = `/apis/apps/v1/namespaces/${enforcer.namespace}/daemonsets/${enforcer.name}`;
-  if ((await api.request({ method: "GET", path })) !== undefined) return [];
+  if ((await api.get(path)) !== undefined) return [];
   return [
     `releases.${release}: flannel enforces no NetworkPolicy, so the chart's (${names.join(", ")}) will block no traffic; ` +
       "remove `networkPolicies: false` from `kubernetes`, or protect its pods with passwords and disable the policy in `values`",

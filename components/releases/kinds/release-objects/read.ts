@@ -1,7 +1,8 @@
+import { HttpsApi } from "#components/kubernetes/live/api/https";
 import type { Session } from "#provider/kind";
 import { poll } from "#provider/poll";
 import { firstThenOthers } from "#provider/silence";
-import { KubernetesApi, RefusedError, SilentApiError } from "#components/kubernetes/live/api/api";
+import { RefusedError, SilentApiError } from "#components/kubernetes/live/api/api";
 import { credentialsOf } from "#components/kubernetes/live/api/kubeconfig";
 import { type Lease } from "#components/data/lifecycle/lease";
 import type { Versions } from "../../upgrade/versions";
@@ -10,7 +11,6 @@ import { resetContainers } from "./containers";
 import { ManifestError } from "../../live/manifest";
 import { policyWarnings } from "./policies";
 import { type Records, recordsOf, wasApplied } from "../../live/record";
-import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import type { ReleaseObjectsInputs } from "./resource";
 import { survey, type Surveyed } from "./survey";
 import { unreadyPods } from "./unready";
@@ -59,13 +59,13 @@ export interface Found extends Records {
 
 interface Seen extends Found {
   /** The caller has to close it. */
-  readonly api: KubernetesApi;
+  readonly api: HttpsApi;
   /** Whether the kubeconfig's own server has failed, so that this is another. */
   readonly isDetour: boolean;
 }
 
 export async function find(
-  api: KubernetesApi,
+  api: HttpsApi,
   { namespace, release }: ReleaseObjectsInputs,
 ): Promise<Found> {
   const records = await recordsOf(api, namespace, release);
@@ -75,12 +75,12 @@ export async function find(
   return {
     ...records,
     surveyed,
-    versions: await versionsFound(getFrom(api), records, surveyed),
+    versions: await versionsFound(api, records, surveyed),
     warnings: await policyWarnings(api, release, objects),
     // After the survey: a backup takes its Lease before it stops anything.
     work: await foreignLease(api, release),
     edits: failed && wasApplied(failed) ? await resetContainers(api, failed, { dryRun: true }) : {},
-    unready: failed === undefined ? [] : await unreadyPods(getFrom(api), failed),
+    unready: failed === undefined ? [] : await unreadyPods(api, failed),
   };
 }
 
@@ -93,7 +93,7 @@ export async function readRelease(
   const results = await firstThenOthers(
     [credentials.server, ...otherServers],
     async (server): Promise<Seen | { reason: Error }> => {
-      const api = new KubernetesApi(credentials, server, serverName);
+      const api = new HttpsApi(credentials, server, serverName);
       try {
         return { api, isDetour: server !== credentials.server, ...(await find(api, inputs)) };
       } catch (error) {

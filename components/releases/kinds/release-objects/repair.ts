@@ -4,7 +4,7 @@ import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { finishDeletion } from "../../live/claims";
 import { applyReleased, createReleased, isWebhookDown, quotable, webhookSeconds } from "./applying";
 import { applyWithContainers } from "./containers";
-import { renewOutlived, replacePods } from "./outlived";
+import { renewOutlived, replacePods } from "#components/kubernetes/live/pods/replace";
 import { Resources, within } from "./resources";
 import { isAccount, leaving, missing, type Surveyed, unanswered } from "./survey";
 
@@ -78,7 +78,7 @@ export async function repair(
 }
 
 async function isGone(api: KubernetesApi, path: string): Promise<true | undefined> {
-  return (await api.request({ method: "GET", path })) === undefined ? true : undefined;
+  return (await api.get(path)) === undefined ? true : undefined;
 }
 
 /** @param what "the API to know a Certificate" */

@@ -54,9 +54,7 @@ const pending = new Map<string, Promise<Discovered | undefined>>();
 
 function discover(api: KubernetesApi, path: string): Promise<Discovered | undefined> {
   const url = `${api.server}${path}`;
-  const request =
-    pending.get(url) ??
-    api.request<Discovered>({ method: "GET", path }).finally(() => pending.delete(url));
+  const request = pending.get(url) ?? api.get<Discovered>(path).finally(() => pending.delete(url));
   pending.set(url, request);
   return request;
 }

@@ -3,7 +3,7 @@ import type { Fields } from "#components/kubernetes/live/api/fields";
 import { at, listAt } from "../../charts/objects";
 import { isConfiguration, refersTo } from "../../charts/restarts";
 import type { Released } from "../../live/manifest";
-import { replaceablePods } from "./outlived";
+import { replaceablePods } from "#components/kubernetes/live/pods/replace";
 
 /** The names of the pods that have started on the edited data of a ConfigMap or Secret, and would keep them after its repair. */
 export async function podsOnEdit(
@@ -14,7 +14,7 @@ export async function podsOnEdit(
 ): Promise<string[]> {
   if (!isConfiguration(kind) || !differing.some((field) => /^(data|binaryData)\b/.test(field)))
     return [];
-  const live = await api.request<Fields>({ method: "GET", path });
+  const live = await api.get<Fields>(path);
   const pods = await replaceablePods(api, `/api/v1/namespaces/${metadata.namespace}/pods`);
   return pods.filter((pod) => live && hasStartedOn(pod, live)).map((pod) => pod.metadata.name);
 }

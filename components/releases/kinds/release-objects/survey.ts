@@ -1,5 +1,5 @@
 import { isMapping } from "#inventory/is-mapping";
-import { differingFields } from "#components/kubernetes/live/addons/object-differences";
+import { differingFields } from "#components/kubernetes/live/api/differences";
 import type { KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
 import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
@@ -7,7 +7,7 @@ import { at, isDeclaredStopped } from "../../charts/objects";
 import { applyReleased, isWebhookDown, quotable } from "./applying";
 import { applyWithContainers, ownsContainers, withoutAddedValues } from "./containers";
 import { type Released, releasedObjects } from "../../live/manifest";
-import { outlivedPods } from "./outlived";
+import { outlivedPodsOf } from "#components/kubernetes/live/pods/replace";
 import { type Place, Resources, within } from "./resources";
 import { podsOnEdit } from "./stale-config";
 
@@ -48,7 +48,7 @@ export async function survey(api: KubernetesApi, stored: StoredRelease): Promise
       const object = within(released, place);
       const hasOwnContainers = ownsContainers(stored, object);
       const differences = await differencesOf(api, place, object, hasOwnContainers);
-      const pods = isAccount(object) ? await outlivedPods(api, place.path) : [];
+      const pods = isAccount(object) ? await outlivedPodsOf(api, place.path) : [];
       const outlived =
         pods.length === 0 ? {} : { pods: `${pods.join(", ")}: older than this account` };
       const stalePods = await podsOnEdit(api, place.path, object, Object.keys(differences));
@@ -87,7 +87,7 @@ async function differencesOf(
 ): Promise<Differences> {
   const apply = hasOwnContainers ? applyWithContainers : applyReleased;
   for (let attempt = 1; ; attempt++) {
-    const live = await api.request<Readonly<Record<string, unknown>>>({ method: "GET", path });
+    const live = await api.get<Readonly<Record<string, unknown>>>(path);
     if (live === undefined) return absent(object);
     if (metadata(live, "deletionTimestamp") !== undefined) return { "": leaving };
     const applied = await apply(api, path, object, { dryRun: true });

@@ -1,5 +1,6 @@
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { fieldsOf } from "#components/kubernetes/live/api/fields";
-import type { Get, StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import {
   hasFailed,
   isUnready,
@@ -14,8 +15,8 @@ import { type Released, releasedObjects } from "../../live/manifest";
  * Helm waits for them and reports only a timeout. What a terminated container printed is left out: it may hold anything.
  * @throws ManifestError, and whatever `get` does
  */
-export async function unreadyPods(get: Get, stored: StoredRelease): Promise<string[]> {
-  const sentences = (await podsByWorkload(get, stored))
+export async function unreadyPods(api: KubernetesApi, stored: StoredRelease): Promise<string[]> {
+  const sentences = (await podsByWorkload(api, stored))
     .flatMap(({ pods }) => pods)
     .filter((pod) => isUnready(pod) || hasFailed(pod))
     .map((pod) => `pod ${pod.metadata.name}: ${troubleOf(pod)}`);
@@ -27,7 +28,7 @@ export async function unreadyPods(get: Get, stored: StoredRelease): Promise<stri
  * @throws ManifestError, and whatever `get` does
  */
 export function podsByWorkload(
-  get: Get,
+  api: KubernetesApi,
   { manifest, hooks = [], name, namespace }: StoredRelease,
 ): Promise<{ readonly path: string; readonly pods: readonly Pod[] }[]> {
   const unfinished = hooks.filter((hook) =>
@@ -36,17 +37,17 @@ export function podsByWorkload(
   const workloads = [...unfinished.map((hook) => hook.manifest ?? ""), manifest]
     .flatMap((text) => releasedObjects(text, name, namespace))
     .filter((object) => object.kind === "Pod" || labelsOfPods(object) !== "");
-  return Promise.all(workloads.map((object) => podsOfWorkload(get, object, namespace)));
+  return Promise.all(workloads.map((object) => podsOfWorkload(api, object, namespace)));
 }
 
 /** @param namespace of a workload that names none */
-async function podsOfWorkload(get: Get, object: Released, namespace: string) {
+async function podsOfWorkload(api: KubernetesApi, object: Released, namespace: string) {
   const path = `/api/v1/namespaces/${object.metadata.namespace ?? namespace}/pods`;
   const query =
     object.kind === "Pod"
       ? `fieldSelector=${encodeURIComponent(`metadata.name=${object.metadata.name}`)}`
       : `labelSelector=${encodeURIComponent(labelsOfPods(object))}`;
-  const list = await get(`${path}?${query}`, "application/json");
+  const list = await api.get(`${path}?${query}`);
   return { path, pods: (list as { items?: readonly Pod[] } | undefined)?.items ?? [] };
 }
 

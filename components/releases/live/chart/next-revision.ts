@@ -1,7 +1,7 @@
 /** What the next revision of a chart changes. The preview shows it, and the run acts on the same. */
 import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
-import { getFrom, type StoredRelease } from "#components/kubernetes/live/api/helm-records";
+import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import type { Named } from "#components/data/lifecycle/steps";
 import { type ObjectChange, objectChanges } from "../../charts/changes";
 import { isController } from "../../charts/containers";
@@ -39,7 +39,7 @@ export async function compareNext(
   const { release, namespace, chart } = declared;
   const base = wasApplied(newest)
     ? newest
-    : ((await lastDeployed(getFrom(api), namespace, release)) ?? newest);
+    : ((await lastDeployed(api, namespace, release)) ?? newest);
   const olds = releasedObjects(base.manifest, release, namespace);
   const next = await renderNext(declared, true);
   const changes = objectChanges(olds, next.objects, namespace);
@@ -93,7 +93,7 @@ export async function liveWorkloads(
   const workloads = objects.filter((object) => isController(object) || object.kind === "Job");
   const found = workloads.map(async (object) => {
     const place = await resources.placeOf(object, namespace);
-    const live = place && (await api.request<Fields>({ method: "GET", path: place.path }));
+    const live = place && (await api.get<Fields>(place.path));
     if (place === undefined || live === undefined) return [];
     const annotations = annotationsOf(live);
     const isOwn =

@@ -1,5 +1,6 @@
 /** What the preview says about a chart that is new or has changed. */
 import { isDeepStrictEqual } from "node:util";
+import { withApi } from "#components/kubernetes/live/api/https";
 import { containsUnknown, isUnknown, UNKNOWN } from "#provider/grpc/sentinels";
 import type { Inspection } from "#provider/kind";
 import {
@@ -28,13 +29,11 @@ import { describeRestart } from "../../charts/restarts";
 import { describeFailure } from "../../charts/validate";
 import { quotable } from "../../kinds/release-objects/applying";
 import type { Released } from "../manifest";
-import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import type { ReleaseObjectsInputs } from "../../kinds/release-objects/resource";
 import { Resources, within } from "../../kinds/release-objects/resources";
 import type { ReleaseInspection } from "../../upgrade/inspect";
 import { differingKeys, leavesOf, sameVersions } from "../../upgrade/versions";
 import { hasClaims, versionsIn } from "../../upgrade/record";
-import { withApi } from "../with-api";
 import { compareNext } from "./next-revision";
 import { type DeclaredChart, masked, RenderError, renderNext } from "./render";
 
@@ -67,8 +66,7 @@ function asRefusal(error: unknown): string[] {
 export async function installationRefusals(declared: Declared): Promise<string[]> {
   if (!canRender(declared)) return [];
   const answers =
-    !isUnknown(declared.kubeconfig) &&
-    (await ask(declared, (api) => getFrom(api)("/api", "application/json"), false));
+    !isUnknown(declared.kubeconfig) && (await ask(declared, (api) => api.get("/api"), false));
   const reachable = answers ? declared : { ...declared, kubeconfig: UNKNOWN as string };
   return renderNext(reachable, false).then(
     ({ objects }) =>
@@ -148,7 +146,7 @@ async function inspectCoverage(
   claim: string,
 ): Promise<Inspection> {
   const path = `/api/v1/namespaces/${namespace}/persistentvolumeclaims/${encodeURIComponent(claim)}`;
-  const live = await api.request<Fields>({ method: "GET", path });
+  const live = await api.get<Fields>(path);
   return live === undefined ||
     annotationsOf(live)["volume.kubernetes.io/storage-provisioner"] === provisionerName
     ? { details: [`${release}: its backups now cover the claim ${claim}`] }

@@ -3,9 +3,8 @@ import type { Session } from "#provider/kind";
 import { poll, pollUntil } from "#provider/poll";
 import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
 import { type Fields, fieldsOf } from "#components/kubernetes/live/api/fields";
-import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import { at, listAt, nameOf } from "../../charts/objects";
-import { isComplete, readRollout } from "../../kinds/release-check/rollout";
+import { isComplete, readRollout } from "../../readiness/rollout";
 import { within } from "../../kinds/release-objects/resources";
 import type { LiveWorkload } from "./next-revision";
 
@@ -13,8 +12,6 @@ type Progress = Pick<Session, "signal" | "progress">;
 
 /** How long the controllers may take, besides the grace period of the pods. */
 const controllerSeconds = 60;
-
-const mergePatch = { method: "PATCH", type: "application/merge-patch+json" } as const;
 
 /** Returns when its pods have ended, so that their volumes never have two writers. Its claims stay. */
 export async function deleteWorkload(
@@ -25,11 +22,11 @@ export async function deleteWorkload(
   const { object, place, live } = workload;
   if (object.kind === "StatefulSet") await disownClaims(session, api, workload);
   session.progress(`waiting for the old pods of ${nameOf(object)} to end`);
-  await api.request({ method: "DELETE", path: `${place.path}?propagationPolicy=Foreground` });
+  await api.delete(`${place.path}?propagationPolicy=Foreground`);
   const grace = Number(at(live, "spec.template.spec.terminationGracePeriodSeconds"));
   const seconds = grace + controllerSeconds;
   const isGone = await poll(session, seconds, async () =>
-    (await api.request({ method: "GET", path: place.path })) === undefined ? true : undefined,
+    (await api.get(place.path)) === undefined ? true : undefined,
   );
   if (!isGone)
     throw new Error(
@@ -60,16 +57,14 @@ export async function startFormerPods(
   const path = place.path.replace(/\/[^/]+$/, "");
   try {
     const body = within(interim, place);
-    await api.request({ method: "POST", path, type: "application/json", body });
+    await api.create(path, body);
   } catch (error) {
     if (error instanceof RefusedError && error.reason === "Invalid") return;
     throw error;
   }
   session.progress(`starting ${nameOf(object)} again for the pre-upgrade hook`);
   const awaited = [within(interim, place)];
-  await pollUntil(session, seconds, async () =>
-    isComplete(await readRollout(getFrom(api), awaited)),
-  );
+  await pollUntil(session, seconds, async () => isComplete(await readRollout(api, awaited)));
 }
 
 /** With `whenDeleted: Delete`, a StatefulSet owns its claims. Its controller gives up only those of pods that exist. */
@@ -80,9 +75,9 @@ async function disownClaims(
 ): Promise<void> {
   const persistentVolumeClaimRetentionPolicy = { whenDeleted: "Retain", whenScaled: "Retain" };
   const body = { spec: { persistentVolumeClaimRetentionPolicy } };
-  await api.request({ ...mergePatch, path: place.path, body });
+  await api.patch(place.path, body);
   const isObserved = await poll(session, controllerSeconds, async () => {
-    const now = await api.request<Fields>({ method: "GET", path: place.path });
+    const now = await api.get<Fields>(place.path);
     return at(now, "status.observedGeneration") === at(now, "metadata.generation") || undefined;
   });
   if (!isObserved)
@@ -90,11 +85,11 @@ async function disownClaims(
       `${nameOf(object)} was not recreated, since its controller does not respond; see \`npx croft status\``,
     );
   const claims = `/api/v1/namespaces/${place.namespace}/persistentvolumeclaims`;
-  for (const claim of listAt(await api.request({ method: "GET", path: claims }), "items")) {
+  for (const claim of listAt(await api.get(claims), "items")) {
     const owners = listAt(claim, "metadata.ownerReferences");
     const ownerReferences = owners.filter(({ uid }) => uid !== at(live, "metadata.uid"));
     if (ownerReferences.length === owners.length) continue;
     const path = `${claims}/${String(at(claim, "metadata.name"))}`;
-    await api.request({ ...mergePatch, path, body: { metadata: { ownerReferences } } });
+    await api.patch(path, { metadata: { ownerReferences } });
   }
 }

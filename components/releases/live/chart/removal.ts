@@ -3,10 +3,10 @@
  * step, and that of its ReleaseObjects after it, in this same process.
  */
 import { setTimeout as pause } from "node:timers/promises";
+import { withApi } from "#components/kubernetes/live/api/https";
 import type { Session } from "#provider/kind";
 import { pollUntil } from "#provider/poll";
 import type { KubernetesApi } from "#components/kubernetes/live/api/api";
-import { getFrom } from "#components/kubernetes/live/api/helm-records";
 import type { Metadata } from "#components/kubernetes/live/api/types";
 import type { Named } from "#components/data/lifecycle/steps";
 import { nameOf } from "../../charts/objects";
@@ -15,7 +15,6 @@ import type { ReleaseCheckInputs } from "../../kinds/release-check/resource";
 import { type Released, releasedObjects } from "../manifest";
 import { newestRevision } from "../record";
 import { Resources } from "../../kinds/release-objects/resources";
-import { withApi } from "../with-api";
 
 const intervalSeconds = 2;
 /** A controller has usually removed its finalizer by then. */
@@ -43,7 +42,7 @@ export const skipDeleteHooksAdvice = ({ release, namespace }: Named) =>
 export async function watchRemoval(session: Session, inputs: ReleaseCheckInputs): Promise<void> {
   const { release, namespace, kubeconfig } = inputs;
   // The cluster may be gone already.
-  const newest = await withApi(kubeconfig, (api) => newestRevision(getFrom(api), inputs)).catch(
+  const newest = await withApi(kubeconfig, (api) => newestRevision(api, inputs)).catch(
     () => undefined,
   );
   if (newest === undefined) return;
@@ -69,11 +68,10 @@ async function findObstacle(api: KubernetesApi, removal: Removal): Promise<strin
   const overdue = (await leftoversOf(api, removal)).filter(({ isOverdue }) => isOverdue);
   if (overdue.length > 0) return [`${heading}:`, ...overdue.map(({ text }) => text)].join("\n");
 
-  const sources = { get: getFrom(api), text: (path: string) => api.text(path) };
-  const newest = await newestRevision(sources.get, inputs);
+  const newest = await newestRevision(api, inputs);
   if (newest?.info.status !== "uninstalling") return undefined;
-  const hookPods = await latestPodsOf(sources.get, { ...newest, manifest: "" });
-  const failed = (await diagnosePods(sources, inputs, hookPods)).filter(hasFailed);
+  const hookPods = await latestPodsOf(api, { ...newest, manifest: "" });
+  const failed = (await diagnosePods({ api }, inputs, hookPods)).filter(hasFailed);
   if (failed.length === 0) return undefined;
   // Its values can no longer be changed.
   const causes = failed.map((diagnosis) => ({ ...diagnosis, advice: undefined }));
@@ -87,9 +85,7 @@ async function leftoversOf(api: KubernetesApi, { inputs, objects }: Removal): Pr
   const found = objects.map(async (object): Promise<Leftover[]> => {
     const place = await resources.placeOf(object, inputs.namespace);
     const accept = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1";
-    const live =
-      place &&
-      (await api.request<{ metadata: Metadata }>({ method: "GET", path: place.path, accept }));
+    const live = place && (await api.get<{ metadata: Metadata }>(place.path, accept));
     const { deletionTimestamp, finalizers = [] } = live?.metadata ?? {};
     if (deletionTimestamp === undefined) return [];
     const kubectl = `npx croft kubectl -- -n ${place?.namespace ?? inputs.namespace}`;

@@ -5,11 +5,7 @@
 import { sha256 } from "#provider/text";
 import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import { annotationsOf } from "#components/kubernetes/live/api/fields";
-import {
-  getFrom,
-  listRevisions,
-  type StoredRelease,
-} from "#components/kubernetes/live/api/helm-records";
+import { listRevisions, type StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import type { Named } from "#components/data/lifecycle/steps";
 import { at } from "../../charts/objects";
 import { usersOfOwnSecret } from "../../charts/restarts";
@@ -20,7 +16,7 @@ import { type LiveWorkload, liveWorkloads } from "./next-revision";
 const annotation = "croft.internal/configured";
 
 const patch = (api: KubernetesApi, { place }: LiveWorkload, body: object) =>
-  api.request({ method: "PATCH", path: place.path, type: "application/merge-patch+json", body });
+  api.patch(place.path, body);
 
 const annotated = (value: string | null) => ({
   metadata: { annotations: { [annotation]: value } },
@@ -44,7 +40,7 @@ export async function markUsersOfOwnSecret(
   const users = await liveWorkloads(api, usersOfOwnSecret(newest), { release, namespace });
   if (users.length === 0) return;
   for (const workload of users) await markForRestart(api, workload);
-  const [revision] = await listRevisions(getFrom(api), namespace, release);
+  const [revision] = await listRevisions(api, namespace, release);
   await markUnchecked(api, revision!);
 }
 

@@ -3,11 +3,11 @@
  * generated values are also kept in a file beside the release's volumes, which outlives the cluster and is part of its backups.
  */
 import { stringify } from "yaml";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import type { HostAccess } from "#provider/access";
 import type { Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { type Fields, without } from "#components/kubernetes/live/api/fields";
-import type { Get } from "#components/kubernetes/live/api/helm-records";
 import type { Named } from "#components/data/lifecycle/steps";
 import type { GeneratedKeys } from "../../charts/rendering";
 import { secretDataOf } from "../../charts/objects";
@@ -85,18 +85,13 @@ export const secretPath = (namespace: string, name: string) =>
   `/api/v1/namespaces/${namespace}/secrets/${encodeURIComponent(name)}`;
 
 export async function liveSecrets(
-  get: Get,
+  api: KubernetesApi,
   namespace: string,
   generated: GeneratedKeys,
 ): Promise<KeptSecrets> {
   const entries = Object.keys(generated).map(
     async (name) =>
-      [
-        name,
-        secretDataOf(
-          ((await get(secretPath(namespace, name), "application/json")) ?? {}) as Fields,
-        ),
-      ] as const,
+      [name, secretDataOf(((await api.get(secretPath(namespace, name))) ?? {}) as Fields)] as const,
   );
   return onlyGenerated(Object.fromEntries(await Promise.all(entries)), generated);
 }

@@ -1,3 +1,6 @@
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { applyAll } from "#components/kubernetes/live/api/api";
+import type { SshApi } from "#components/kubernetes/live/api/ssh";
 import { poll } from "#provider/poll";
 import { shellScripts } from "#provider/shell-file";
 import { renderVars } from "#provider/ssh/script";
@@ -8,7 +11,6 @@ import type { Named } from "#components/data/lifecycle/steps";
 import { listAt } from "../../charts/objects";
 import { filled, literally, type Values } from "../../render/values";
 import { pullSecretOf } from "../../secrets/secrets";
-import { type Cluster, itemsAt } from "../cluster";
 import type { Database } from "./plan";
 
 export const convertScript = shellScripts(__dirname, "convert.sh");
@@ -34,9 +36,9 @@ export interface Task {
 const containerOf = (name: string) => name.replace("_", "-");
 
 /** flannel's image is on every node, and has `ip`. */
-async function networkImage({ get }: Cluster): Promise<string> {
+async function networkImage(api: KubernetesApi): Promise<string> {
   const path = "/apis/apps/v1/namespaces/kube-flannel/daemonsets/kube-flannel";
-  const [container] = listAt(await get(path, "application/json"), "spec.template.spec.containers");
+  const [container] = listAt(await api.get(path), "spec.template.spec.containers");
   if (container === undefined)
     throw new Error("the cluster lacks the DaemonSet kube-flannel; run `npx croft up`");
   return String(container["image"]);
@@ -121,17 +123,16 @@ function renderPod({ release, namespace }: Named, task: Task, imageWithIp: strin
 }
 
 /** Returns when no pod of a conversion is left. */
-export async function removeConversions(
-  { session, access, get }: Cluster,
-  { release, namespace }: Named,
-) {
+export async function removeConversions(api: SshApi, { release, namespace }: Named) {
   const selector = `${label}=${release}`;
-  const pods = await itemsAt(
-    get,
+  const pods = await api.list(
     `/api/v1/namespaces/${namespace}/pods?labelSelector=${encodeURIComponent(selector)}`,
   );
   if (pods.length > 0)
-    await session.run(access, { text: hostScript("remove_pods"), vars: { namespace, selector } });
+    await api.session.run(api.access, {
+      text: hostScript("remove_pods"),
+      vars: { namespace, selector },
+    });
 }
 
 /** The lines of a script's output that begin with this word, without it. */
@@ -140,7 +141,7 @@ export const linesOf = (word: string, output: string) =>
 
 /** Runs a task in a pod, and removes that. @returns the output of its last function @throws Error with the cause */
 export async function runTask(
-  cluster: Cluster,
+  cluster: SshApi,
   named: Named,
   task: Task,
   onStep: (text: string) => void,
@@ -153,7 +154,7 @@ export async function runTask(
   const begun = Date.now();
   let [polls, shown] = [0, ""];
   const findEnded = async () => {
-    const pod = (await cluster.get(path, "application/json")) as Pod | undefined;
+    const pod = await cluster.get<Pod>(path);
     if (pod === undefined || pod.metadata.deletionTimestamp) throw new Error("its pod was deleted");
     const { phase, message, initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
     if (phase === "Failed" && message) throw new Error(message);
@@ -166,7 +167,7 @@ export async function runTask(
       name === main ? state.terminated : state.terminated?.exitCode,
     );
   };
-  await cluster.apply([manifest]);
+  await applyAll(cluster, [manifest]);
   try {
     const { name, state } = (await poll(cluster.session, Infinity, findEnded))!;
     const [output, { exitCode }] = [await logOf(name), state.terminated!];

@@ -1,3 +1,5 @@
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import type { SshApi } from "#components/kubernetes/live/api/ssh";
 import type { Session } from "#provider/kind";
 import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
 import type { Operation } from "#components/data/lifecycle/operation";
@@ -5,7 +7,6 @@ import type { Named } from "#components/data/lifecycle/steps";
 import { folderConstants } from "#components/data/volumes/live/folders";
 import { lastDeployed } from "../../live/record";
 import type { Declared } from "../inspect";
-import type { Cluster } from "../cluster";
 import { type Progress, versionsIn } from "../record";
 import { sameVersions, type Versions } from "../versions";
 import { type Conversion, type Database, databasesIn, planConversions, updateAdvice } from "./plan";
@@ -16,7 +17,7 @@ type Report = Session["progress"];
 
 /** Those that an upgrade still needs. @param from the versions that the data belong to */
 export async function conversionsOf(
-  { get }: Cluster,
+  api: KubernetesApi,
   { release, namespace, values }: Declared,
   newest: StoredRelease,
   from: Versions,
@@ -25,7 +26,7 @@ export async function conversionsOf(
   if (databasesIn(values).length === 0) return [];
   const former = sameVersions(versionsIn(newest), from)
     ? newest
-    : await lastDeployed(get, namespace, release);
+    : await lastDeployed(api, namespace, release);
   const running = images.split(" ");
   // Helm may have started the new version in a revision that it has not finished.
   return planConversions(release, former?.config ?? {}, values, false).conversions.filter(
@@ -46,7 +47,7 @@ export const factsIn = (output: string): Record<string, string> =>
 
 /** Runs a check or a conversion, and reports its notes. @throws Error that names the container */
 export async function perform(
-  cluster: Cluster,
+  cluster: SshApi,
   named: Named,
   task: Task,
   report: Report,
@@ -67,7 +68,7 @@ export async function perform(
  * @returns its task; undefined if there is nothing to convert @throws Error with what is in the way
  */
 export async function checkConversion(
-  cluster: Cluster,
+  cluster: SshApi,
   named: Named,
   { from, to }: Conversion,
   {
@@ -107,7 +108,7 @@ export async function checkConversion(
 
 /** @returns the tasks of those that have something to convert */
 export async function requireConvertible(
-  cluster: Cluster,
+  cluster: SshApi,
   named: Named,
   planned: readonly Planned[],
 ): Promise<Task[]> {
@@ -128,7 +129,7 @@ export async function requireConvertible(
 /** Leaves the release stopped, or starts its old version after a failure. @param isStopped whether its backup has stopped it */
 export async function convertStopped(
   operation: Operation,
-  cluster: Cluster,
+  cluster: SshApi,
   named: Named,
   tasks: readonly Task[],
   isStopped: boolean,

@@ -1,5 +1,5 @@
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import {
-  type Get,
   listRevisions,
   storedRelease,
   type StoredRelease,
@@ -7,10 +7,10 @@ import {
 import type { ClusterApi } from "../cluster-api";
 
 /** Reads Helm's records, and the objects that belong to them, through the cluster's API. */
-export const getFrom =
-  (api: ClusterApi): Get =>
-  (path, accept) =>
-    api.request("GET", path, accept);
+export const getFrom = (api: ClusterApi): Pick<KubernetesApi, "get"> => ({
+  get: <T>(path: string, accept = "application/json") =>
+    api.request("GET", path, accept) as Promise<T>,
+});
 
 /** The newest revision; undefined if there is no such release. */
 export async function newestRelease(

@@ -38,8 +38,8 @@ test("the API gets all that is outside, and the first two addresses of each node
 test("a state's long form is sent as it is", () => expect(expandNodePeers(long)).toBe(long));
 
 function shownFor(live: string): string | undefined {
-  const diff = "diff -u -N /a /b/networking.k8s.io.v1.NetworkPolicy.db.croft-db\n-  edited\n";
-  return liveObjects({ [key]: short }, diff, JSON.stringify(parse(live)), {})[key];
+  const [found, applied] = [live, long].map((text) => JSON.stringify(parse(text)));
+  return liveObjects({ [key]: short }, found!, applied!, {})[key];
 }
 
 test("a peer that was added by hand is the only difference", () =>

@@ -1,4 +1,4 @@
-/** What the kind makes of a namespace's Services. Its scripts run in test/lab/network/ports.test.ts. */
+/** What the kind makes of a namespace's Services. A real API answers in test/lab/network/ports.test.ts. */
 import { expect, test } from "vitest";
 import { kind } from "#components/addons/ports/kinds/entrances/kind";
 import { obstacles, renderServices } from "#components/addons/ports/kinds/entrances/services";
@@ -23,9 +23,21 @@ const source = (spec = {}) => ({
   spec: { selector: { app: "dns" }, ports: [udp, tcp], ...spec },
 });
 const [ports, own] = renderServices(declared, [source()]);
-const cluster = (items: readonly unknown[], others = "", placed = "") =>
-  new FakeSession({
-    one: { member: "yes", ready: "yes", services: JSON.stringify({ items }), others, placed },
+/** @param placed the nodes of each Service's pods */
+const cluster = (
+  items: readonly unknown[],
+  others: readonly object[] = [],
+  placed: Record<string, string[]> = {},
+) =>
+  new FakeSession({ one: { member: "yes", ready: "yes" } }, ({ path }) => {
+    if (path.startsWith("/api/v1/services?")) return { items: others };
+    if (!path.endsWith("/endpointslices")) return { items };
+    return {
+      items: Object.entries(placed).map(([service, nodes]) => ({
+        metadata: { labels: { "kubernetes.io/service-name": service } },
+        endpoints: nodes.map((nodeName) => ({ nodeName })),
+      })),
+    };
   });
 
 test("a port leads to the target of the Service's TCP port, and an address to all", () => {
@@ -42,7 +54,7 @@ test.each([
   ["ports is missing", [source(), own]],
   ["own is not at 192.168.1.241", [source(), ports, { ...own, status: {} }]],
   [
-    "ports differs in selector; own differs in selector",
+    'ports spec.selector.app: "dns", declared as "new"; own spec.selector.app: "dns", declared as "new"',
     [source({ selector: { app: "new" } }), ports, own],
   ],
 ])("a read reports: %s", async (state, items) =>
@@ -59,7 +71,7 @@ test.each([
   ],
   [
     "192.168.1.241 is still held by the Service other/web",
-    cluster([source()], "other/web 192.168.1.241\n"),
+    cluster([source()], [{ ...own, metadata: { namespace: "other", name: "web" } }]),
   ],
 ])("nothing is changed if: %s", async (reason, session) => {
   await expect(kind.create(session, declared)).rejects.toThrow(reason);
@@ -78,18 +90,18 @@ test("Local is the only difference of a Service that keeps the client's address"
   expect(kept).toEqual({ ...own, spec: { ...own!.spec, externalTrafficPolicy: "Local" } }));
 
 test.each([
-  ["open", kept, "dns far near\nother far\n"],
-  ["open", kept, "dns \n"],
-  ["own differs in externalTrafficPolicy", own, "dns near\n"],
-  [stranded, kept, "dns far far\nother near\n"],
+  ["open", kept, { dns: ["far", "near"], other: ["far"] }],
+  ["open", kept, { dns: [] }],
+  ['own spec.externalTrafficPolicy: "Cluster", declared as "Local"', own, { dns: ["near"] }],
+  [stranded, kept, { dns: ["far", "far"], other: ["near"] }],
 ])("a read of an address with Local (%#)", async (state, service, placed) =>
-  expect((await kind.read(cluster([source(), service], "", placed), local))?.inputs.state).toBe(
+  expect((await kind.read(cluster([source(), service], [], placed), local))?.inputs.state).toBe(
     state,
   ),
 );
 
 test("Local is not set while no pod is on a node that announces", async () => {
-  const session = cluster([source(), own], "", "dns far\n");
+  const session = cluster([source(), own], [], { dns: ["far"] });
   await expect(kind.create(session, local)).rejects.toThrow(stranded);
   expect(session.ran).toEqual([]);
 });

@@ -282,8 +282,10 @@ describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
     await expect(backUp()).rejects.toThrow("its volumes are backed up, but it is not ready");
     expect(await bringBack()).toBe(false);
     expect(lines).toContain("  The backup has 2 files with 0.0 KiB.");
+    // Broken by: waiting for the timeout, which the test would not outlast.
+    expect(lines.join("\n")).toContain("the table is damaged");
     expect(lines.at(-1)).toMatch(
-      /^page: its data are restored, but it is not ready .* Deployment\/db has 1 of 2 pods ready/,
+      /^page: its data are restored, but page does not start: db exited with 1/,
     );
   });
 

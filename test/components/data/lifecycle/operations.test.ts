@@ -4,6 +4,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
+import { restart } from "#commands/restart/restart";
 import { has } from "#test/support/prerequisites";
 import { borgSite, lastCopy } from "./support/borg-site";
 import { SimulatedBorg } from "./support/simulated-borg";
@@ -31,6 +32,14 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
       "row\nclosed\n",
       undefined,
     ]);
+  });
+
+  // Broken by: waiting for the timeout, which the test would not outlast.
+  test("a restart names a crash at once", async () => {
+    const { cluster, context, lines } = await borgSite();
+    cluster.onStart = () => (cluster.isReady = () => false);
+    expect(await restart({ stack: "home", release: "page" }, context)).toBe(false);
+    expect(lines.at(-1)).toBe("page has restarted, but page does not start: db exited with 1.");
   });
 
   test("one that has lost its Lease stops nothing, and publishes no backup", async () => {

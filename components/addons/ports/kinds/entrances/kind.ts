@@ -1,11 +1,9 @@
-import type { HostAccess } from "#provider/access";
-import type { Answer, Kind, Reader, Session } from "#provider/kind";
+import type { KubernetesApi } from "#components/kubernetes/live/api/api";
+import { NoClusterError, SshApi } from "#components/kubernetes/live/api/ssh";
+import type { EndpointSlice } from "#components/kubernetes/live/api/types";
+import type { Kind, Reader, Session } from "#provider/kind";
 import { pollUntil } from "#provider/poll";
-import { shellScripts } from "#provider/shell-file";
 import { firstThenOthers, SilentError } from "#provider/silence";
-import { rows } from "#provider/text";
-import { readyControlPlane } from "#components/kubernetes/live/membership/members";
-import { nodeConstants } from "#components/kubernetes/live/shell";
 import { closingsOf, openingsOf } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 import {
@@ -17,12 +15,6 @@ import {
   renderServices,
   type Service,
 } from "./services";
-
-const script = shellScripts(__dirname, "kind.sh", { ...nodeConstants, OWNER_LABEL: ownerLabel });
-const LIST = script("list_services");
-const WRITE = script("write_service");
-const REMOVE = script("remove_service");
-const LIST_OTHERS = script("list_other_services");
 
 /** Long, because MetalLB may be new too, with its image still being pulled. */
 const addressSeconds = 600;
@@ -85,68 +77,61 @@ export const kind: Kind<EntrancesInputs> = {
   async delete(session, inputs) {
     const names = createdFor(inputs.release, (await observe(session, inputs)).live);
     if (names.length > 0)
-      await remove(session, await readyControlPlane(session, inputs.members), inputs, names);
+      await remove(await SshApi.through(session, inputs.members), inputs.namespace, names);
   },
 };
+
+const servicesPath = (namespace: string) => `/api/v1/namespaces/${namespace}/services`;
 
 /**
  * All Services of the namespace, and where it matters, the nodes of their pods.
  * @throws SilentError if no API answers
  */
-async function observe(
-  reader: Reader,
-  { members, namespace, entrances }: EntrancesInputs,
-): Promise<{ live: Service[]; placed: string[] }> {
-  const placement = Object.values(entrances).some((service) => "away" in service) ? "yes" : "";
+async function observe(reader: Reader, { members, namespace, entrances }: EntrancesInputs) {
+  const isPlaced = Object.values(entrances).some((service) => "away" in service);
+  const slices = `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`;
+  const ask = async (api: KubernetesApi) => {
+    const [live, placed] = await Promise.all([
+      api.list<Service>(servicesPath(namespace)),
+      isPlaced ? api.list<EndpointSlice>(slices) : [],
+    ]);
+    return { live, placed };
+  };
   const results = await firstThenOthers(
     members,
-    async (access): Promise<Answer["facts"]> =>
-      (
-        await reader
-          .probe(access, { text: LIST, vars: { namespace, placement } })
-          .catch(() => undefined)
-      )?.facts ?? {},
-    ({ services }) => services !== undefined,
+    (access) => ask(new SshApi(reader, access)).catch((error: Error) => error),
+    (result) => "live" in result,
   );
-  const { services: json, placed } = results.find(({ services }) => services !== undefined) ?? {};
-  if (json !== undefined)
-    return { live: (JSON.parse(json) as { items: Service[] }).items, placed: rows(placed) };
-  if (results.every(({ outside }) => outside !== undefined)) return { live: [], placed: [] };
+  const answer = results.find((result) => "live" in result);
+  if (answer !== undefined) return answer;
+  if (results.every((result) => result instanceof NoClusterError)) return { live: [], placed: [] };
   throw new SilentError("the cluster's API does not answer");
 }
 
-async function remove(
-  session: Session,
-  through: HostAccess,
-  { namespace }: EntrancesInputs,
-  names: readonly string[],
-): Promise<void> {
-  for (const name of names) await session.run(through, { text: REMOVE, vars: { namespace, name } });
+async function remove(api: KubernetesApi, namespace: string, names: readonly string[]) {
+  for (const name of names) await api.delete(`${servicesPath(namespace)}/${name}`);
 }
 
 async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
   const { release, namespace, entrances } = inputs;
-  const through = await readyControlPlane(session, inputs.members);
+  const api = await SshApi.through(session, inputs.members);
   const { live, placed } = await observe(session, inputs);
   const impossible = [
     ...obstacles(inputs, live),
     ...placementObstacles(inputs, placed),
-    ...(await addressConflicts(session, through, inputs)),
+    ...(await addressConflicts(api, inputs)),
   ];
   if (impossible.length > 0) throw new Error(impossible.join("\n"));
   // Services that are no longer declared are deleted first, since they may occupy a port at the address.
   const former = createdFor(release, live).filter((name) => !(name in entrances));
-  await remove(session, through, inputs, former);
+  await remove(api, namespace, former);
   for (const { status, ...service } of renderServices(inputs, live)) {
     const { name } = service.metadata;
-    const vars = {
-      namespace,
-      name,
-      verb: live.some(({ metadata }) => metadata.name === name) ? "replace" : "create",
-      service: JSON.stringify(service),
-      status: service.spec.loadBalancerClass === undefined ? "" : JSON.stringify({ status }),
-    };
-    await session.run(through, { text: WRITE, vars });
+    const path = `${servicesPath(namespace)}/${name}`;
+    // An apply would keep ports that somebody has added. The API ignores the status in both.
+    if (live.some(({ metadata }) => metadata.name === name)) await api.replace(path, service);
+    else await api.create(servicesPath(namespace), service);
+    if (service.spec.loadBalancerClass !== undefined) await api.patch(`${path}/status`, { status });
   }
   let left = "";
   const done = await pollUntil(session, addressSeconds, async () => {
@@ -165,18 +150,17 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
 
 /** MetalLB never takes an address away from a Service, so waiting for one that is in use would only time out. */
 async function addressConflicts(
-  reader: Reader,
-  through: HostAccess,
+  api: KubernetesApi,
   { release, entrances }: EntrancesInputs,
 ): Promise<string[]> {
   const address = Object.values(entrances).find((service) => "address" in service)?.address;
   if (address === undefined) return [];
-  const { facts } = await reader.probe(through, { text: LIST_OTHERS, vars: { release } });
-  return rows(facts["others"])
-    .filter((row) => row.endsWith(` ${address}`))
+  const selector = encodeURIComponent(`${ownerLabel}!=${release}`);
+  return (await api.list<Service>(`/api/v1/services?labelSelector=${selector}`))
+    .filter(({ status }) => status?.loadBalancer?.ingress?.[0]?.ip === address)
     .map(
-      (row) =>
-        `releases.${release}.address: ${address} is still held by the Service ${row.split(" ")[0]}; ` +
+      ({ metadata: { namespace, name } }) =>
+        `releases.${release}.address: ${address} is still held by the Service ${namespace}/${name}; ` +
         "write another, or delete that Service and run again",
     );
 }

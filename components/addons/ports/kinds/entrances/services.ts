@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
-import { words } from "#provider/text";
-import type { core, FromApi, Metadata } from "#components/kubernetes/live/api/types";
+import { differingFields } from "#components/kubernetes/live/api/differences";
+import type { Fields } from "#components/kubernetes/live/api/fields";
+import type { core, EndpointSlice, FromApi, Metadata } from "#components/kubernetes/live/api/types";
 import type { ServicePlan } from "../../plan";
 import type { EntrancesInputs } from "./resource";
 
@@ -55,18 +56,19 @@ function selectorObstacles({ release, entrances }: Declared, live: readonly Serv
 
 /**
  * With the policy Local, only a node that has both a speaker and a pod of the Service announces the address.
- * @param placed "SERVICE NODE..." for each EndpointSlice of the namespace
+ * @param placed those of the namespace
  * @see MetalLB, `ShouldAnnounce` in speaker/layer2_controller.go
  */
 export function placementObstacles(
   { release, entrances }: Declared,
-  placed: readonly string[],
+  placed: readonly EndpointSlice[],
 ): string[] {
   return Object.values(entrances).flatMap((planned) => {
     const away = ("address" in planned && planned.away) || [];
     const nodes = placed
-      .map(words)
-      .flatMap(([service, ...nodes]) => (service === planned.service ? nodes : []));
+      .filter(({ metadata }) => metadata.labels?.["kubernetes.io/service-name"] === planned.service)
+      .flatMap(({ endpoints }) => endpoints ?? [])
+      .flatMap(({ nodeName }) => nodeName ?? []);
     if (nodes.length === 0 || !nodes.every((node) => away.includes(node))) return [];
     return [
       `releases.${release}.externalTrafficPolicy: the pods of ${planned.service} run only on ` +
@@ -165,21 +167,25 @@ export function differences(declared: Declared, live: readonly Service[]): strin
   if (impossible.length > 0) return impossible;
   const addressesOf = ({ status }: Service) =>
     status?.loadBalancer?.ingress?.map(({ ip }) => ip).join(", ");
-  const differing = (wanted: object, found: Readonly<Record<string, unknown>> = {}) =>
-    Object.entries(wanted).flatMap(([key, value]) =>
-      isDeepStrictEqual(value, found[key]) ? [] : [key],
-    );
+  const declaredOf = (wanted: object, found: Fields = {}) =>
+    Object.fromEntries(Object.keys(wanted).map((key) => [key, found[key]]));
   return [
     ...renderServices(declared, live).flatMap((wanted) => {
       const { name, labels, annotations } = wanted.metadata;
       const found = named(live, name);
       if (found === undefined) return [`${name} is missing`];
-      const fields = [
-        ...differing(labels, found.metadata.labels),
-        ...differing(annotations, found.metadata.annotations),
-        ...differing(wanted.spec, found.spec),
-      ];
-      if (fields.length > 0) return [`${name} differs in ${fields.join(", ")}`];
+      const current = {
+        labels: declaredOf(labels, found.metadata.labels),
+        annotations: declaredOf(annotations, found.metadata.annotations),
+        spec: declaredOf(wanted.spec, found.spec),
+      };
+      const fields = differingFields(
+        current,
+        { labels, annotations, spec: wanted.spec },
+        "declared",
+      );
+      const edits = Object.entries(fields).map(([path, text]) => `${name} ${path}: ${text}`);
+      if (edits.length > 0) return edits;
       const addresses = addressesOf(wanted);
       return addressesOf(found) === addresses ? [] : [`${name} is not at ${addresses}`];
     }),

@@ -1,11 +1,9 @@
+import { withApi } from "#components/kubernetes/live/api/https";
 import { isUnknown } from "#provider/grpc/sentinels";
 import type { Kind, Session } from "#provider/kind";
 import { pollUntil } from "#provider/poll";
 import { traefik } from "#components/kubernetes/ingress-class";
 import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
-import { getFrom } from "#components/kubernetes/live/api/helm-records";
-import { withApi } from "#components/releases/live/with-api";
-import { itemsAt } from "#components/releases/upgrade/cluster";
 import {
   choiceAdvice,
   foreignIngresses,
@@ -33,9 +31,7 @@ export const kind: Kind<ForeignIngressesInputs> = {
 
   async refuse(_reader, { kubeconfig, own, publicCharts }, live) {
     if (live !== undefined || isUnknown(kubeconfig)) return [];
-    const all = await withApi(kubeconfig, (api) =>
-      itemsAt<Ingress>(getFrom(api), `${group}/ingresses`),
-    );
+    const all = await withApi(kubeconfig, (api) => api.list<Ingress>(`${group}/ingresses`));
     return foreignIngresses(all, { ...own, publicCharts })
       .filter(({ audience }) => audience === "unchosen")
       .map(
@@ -82,12 +78,7 @@ async function staysPublic(api: KubernetesApi, release: string): Promise<boolean
   };
   const path = `${group}/namespaces/default/ingresses?dryRun=All`;
   try {
-    const admitted = await api.request<Ingress>({
-      method: "POST",
-      path,
-      type: "application/json",
-      body,
-    });
+    const admitted = await api.create<Ingress>(path, body);
     return admitted?.metadata.annotations?.[middlewaresAnnotation] === undefined;
   } catch (error) {
     if (error instanceof RefusedError && error.message.includes("would be public")) return false;

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
+import { withApi } from "#components/kubernetes/live/api/https";
 import type { Inspection, Kind } from "#provider/kind";
-import { withApi } from "#components/releases/live/with-api";
 import type { AppliedSiteInputs } from "./resource";
 
 export const kind: Kind<AppliedSiteInputs> = {
@@ -25,7 +25,7 @@ export const kind: Kind<AppliedSiteInputs> = {
 };
 
 const answers = (kubeconfig: string) =>
-  withApi(kubeconfig, (api) => api.request({ method: "GET", path: "/api" })).then(
+  withApi(kubeconfig, (api) => api.get("/api")).then(
     () => true,
     () => false,
   );

@@ -25,7 +25,7 @@ export interface Planned {
 }
 
 const changing =
-  /^(kubectl (patch|apply|delete configmap)|borg (create|rename|delete|extract|prune)|mv|pulumi helm)/;
+  /^(kubectl patch|curl (PATCH|DELETE)|borg (create|rename|delete|extract|prune)|mv|pulumi helm)/;
 const stalling = /^(borg|mv|df) /;
 
 /** All that an operation may fail with: its fault, a bad version, and refusals that say what to do first. */
@@ -203,7 +203,7 @@ export class Sequence {
         rule,
       ).toEqual([]);
       [this.worked, this.workedBefore, this.attempts] = [images, images, []];
-    } else if (name !== "rollback" && text.startsWith("kubectl delete configmap")) {
+    } else if (name !== "rollback" && text.startsWith("curl DELETE")) {
       if (images.migrate !== this.worked.migrate)
         [this.worked, this.workedBefore] = [images, this.worked];
       this.attempts = [];

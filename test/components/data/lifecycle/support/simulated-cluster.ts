@@ -68,7 +68,6 @@ export class SimulatedCluster {
   /** @param line without the options for the server and the namespace @returns shell text */
   kubectl(line: readonly string[], stdin: string): string {
     const [verb, what = ""] = line;
-    if (verb === "get" && what === "--raw") return this.raw(line[2]!);
     if (verb === "get" && line.includes("--watch")) {
       writeFileSync(`${this.root}/watch`, this.replicas ? this.event({ running: {} }) : "");
       return `exec tail -n +1 -f ${this.root}/watch`;
@@ -78,10 +77,8 @@ export class SimulatedCluster {
     if (verb === "get") return printing(this.get(what));
     if (verb === "exec") return this.exec(line);
     if (verb === "create" || verb === "replace") return this.write(verb, stdin);
-    if (verb === "apply") [this.record] = (JSON.parse(stdin) as { items: object[] }).items;
-    else if (verb === "patch") this.patch(line.at(-1)!);
+    if (verb === "patch") this.patch(line.at(-1)!);
     else if (what.startsWith("lease/")) this.lease = undefined;
-    else if (what === "configmap") this.record = undefined;
     else if (!what.startsWith("pod")) throw new Error(`unexpected: kubectl ${line.join(" ")}`);
     return "";
   }
@@ -135,24 +132,56 @@ export class SimulatedCluster {
     return { items: [this.deployment(), foreign] };
   }
 
-  private raw(path: string): string {
-    if (path.includes("/configmaps/"))
-      return this.record ? printing(this.record) : refusal("NotFound");
-    if (path.endsWith("/deployments")) return printing(this.get("deployments"));
+  /** What curl prints for a request of `SshApi`. @returns shell text */
+  request(method: string, path: string, stdin: string): string {
+    if (method !== "GET" && path.includes("/configmaps/"))
+      this.record = method === "DELETE" ? undefined : (JSON.parse(stdin) as object);
+    const body = method === "GET" ? this.read(path) : {};
+    return `${printing(body ?? "")}; printf ${body === undefined ? 404 : 200}`;
+  }
+
+  private read(path: string): object | string | undefined {
+    if (path.includes("/configmaps/")) return this.record;
+    if (path.includes("/log?")) return "the table is damaged";
+    if (path.endsWith("/deployments")) return this.get("deployments");
+    if (path.endsWith("/replicasets"))
+      return { items: [{ metadata: { uid: "set", ownerReferences: [{ uid: "deployment" }] } }] };
+    if (path.endsWith("/pods")) return { items: this.replicaPods() };
     const version = Number(/\/secrets\/v(\d+)$/.exec(path)?.[1]);
-    if (version)
-      return printing({ data: { release: btoa(btoa(JSON.stringify(this.stored(version)))) } });
+    if (version) return { data: { release: btoa(btoa(JSON.stringify(this.stored(version)))) } };
     const listed = this.revisions.map(({ status }, at) => ({
       metadata: { name: `v${at + 1}`, labels: { version: String(at + 1), status } },
     }));
-    return printing({ items: path.includes("/secrets?") ? listed : [] });
+    return { items: path.includes("/secrets?") ? listed : [] };
+  }
+
+  /** They have long been running, or keep crashing. */
+  private replicaPods(): object[] {
+    const ready = this.isReady();
+    const state = ready
+      ? { running: { startedAt: "2020-01-01T00:00:00Z" } }
+      : { terminated: { exitCode: 1 } };
+    return Array.from({ length: this.replicas }, (_, index) => ({
+      metadata: { name: `db-${index + 1}`, namespace: "web", ownerReferences: [{ uid: "set" }] },
+      spec: this.podSpec(),
+      status: {
+        phase: "Running",
+        conditions: [{ type: "Ready", status: ready ? "True" : "False" }],
+        containerStatuses: [
+          { name: "db", ready, restartCount: ready ? 0 : 2, state, lastState: {} },
+        ],
+      },
+    }));
   }
 
   /** A revision as Helm stores it. */
   stored(version = this.revisions.length) {
     const { values, status } = this.revisions[version - 1]!;
     const chart = { metadata: { name: "programs", version: "1.0.0" } };
-    const manifest = "{ kind: PersistentVolumeClaim, metadata: { name: db } }";
+    const manifest = [
+      "{ kind: PersistentVolumeClaim, metadata: { name: db } }",
+      "{ apiVersion: apps/v1, kind: Deployment, metadata: { name: db }, spec: { selector: { matchLabels: { app: db } } } }",
+    ].join("\n---\n");
     return {
       name: "page",
       namespace: "web",
@@ -211,6 +240,7 @@ export class SimulatedCluster {
       kind: "Deployment",
       metadata: {
         name: "db",
+        uid: "deployment",
         annotations: { ...ownedBy("page"), ...(note && { "croft.internal/held": note }) },
       },
       spec: {

@@ -35,7 +35,7 @@ export interface Call {
 const realPath = `PATH='${process.env["PATH"]}'`;
 
 /** Asks the test what to do, which answers with shell text. */
-const shim = `answer=$({ printf '%s\\0' "$ACTOR" "$(pwd)" "\${0##*/}" "$@"; case "$*" in *" -f -") cat ;; esac; } |
+const shim = `answer=$({ printf '%s\\0' "$ACTOR" "$(pwd)" "\${0##*/}" "$@"; case "$*" in *" -f -" | *" @- "*) cat ;; esac; } |
   ${realPath} curl -qsS --noproxy '*' --unix-socket "$host/socket" --data-binary @- http://test/) || exit
 eval "$answer"`;
 
@@ -88,10 +88,11 @@ export class SimulatedHost {
       ctr,
       borgmatic: ":",
       sync: ":",
-      curl: "echo ok",
+      curl: `case "$*" in *" -X "*) ;; *) exec echo ok ;; esac\n${shim}`,
     };
     const own = {
       "own/member": "digest",
+      "etc/admin.conf": "",
       "borgmatic/passphrase": "word",
       "backups/repository": "",
       "metrics/other.prom": "",
@@ -140,6 +141,9 @@ export class SimulatedHost {
   private async answer(body: string): Promise<string> {
     const [id, folder = "", name = "", ...args] = body.split("\0");
     const stdin = args.pop()!;
+    // Of a request to the API, only its method and its path.
+    if (name === "curl")
+      args.splice(0, Infinity, args.at(-2)!, args.at(-1)!.replace(/^https:..[^/]*/, ""));
     while (["--server", "-n"].includes(args[0] ?? "")) args.splice(0, 2);
     const actor = this.actors[Number(id)]!;
     const replaced = actor.signal.aborted
@@ -147,6 +151,7 @@ export class SimulatedHost {
       : await this.intercept({ actor, line: [name, ...args], folder });
     if (actor.signal.aborted) return "exit 137";
     if (typeof replaced === "string") return replaced;
+    if (name === "curl") return this.cluster.request(args[0]!, args[1]!, stdin);
     if (name !== "kubectl") return name === "systemctl" || name === "crictl" ? "" : real;
     const { lease } = this.cluster;
     const script = this.cluster.kubectl(args, stdin);

@@ -16,6 +16,7 @@ export function stepAnswer(
     await_ready: [],
     stop: true,
   };
-  const stdout = step ? JSON.stringify(results[step] ?? null) : "";
+  // Without a step, it may be a request to the API, which then finds nothing.
+  const stdout = step ? JSON.stringify(results[step] ?? null) : "\n404";
   return { code: 0, stdout, stderr: "", facts: { member: "yes", ready: "yes" } };
 }

@@ -1,23 +1,28 @@
+import { isNode, type Site } from "#inventory/site";
+import { accessOf, type HostAccess } from "#provider/access";
 import type { Session } from "#provider/kind";
 import { poll } from "#provider/poll";
-import { type KubernetesApi, SilentApiError } from "#components/kubernetes/live/api/api";
-import type { Pod } from "#components/kubernetes/live/pods/pod";
+import { type KubernetesApi, SilentApiError } from "../../kubernetes/live/api/api";
+import type { SshApi } from "../../kubernetes/live/api/ssh";
+import type { Pod } from "../../kubernetes/live/pods/pod";
 import {
   diagnose,
+  type Examined,
   findingsAmong,
   hasFailed,
+  latestPods,
   renderDiagnoses,
   summaryOf,
-} from "../../diagnosis/diagnose";
-import type { Finding } from "../../diagnosis/findings";
-import { pullTimeoutSeconds } from "../../install/slow-images";
-import { withApi } from "../../live/with-api";
-import { upCommand } from "../../upgrade/inputs";
-import { getFrom, isHelmRunning } from "#components/kubernetes/live/api/helm-records";
-import type { Released } from "../../live/manifest";
+} from "../diagnosis/diagnose";
+import type { Finding } from "../diagnosis/findings";
+import { liveSecretsOf } from "../diagnosis/live-secrets";
+import { helmSecondsOf, pullTimeoutSeconds } from "../install/slow-images";
+import { newestRevision } from "../live/record";
+import type { Release } from "../schema";
+import { isHelmRunning } from "../../kubernetes/live/api/helm-records";
+import type { Released } from "../live/manifest";
 import { Readiness } from "./readiness";
-import type { ReleaseCheckInputs } from "./resource";
-import { advanceRollout, type Rollout } from "./rollout";
+import { advanceRollout, awaitedObjects, type Rollout } from "./rollout";
 
 /** Most rollouts end within this time. Later, pods are read less often, and their logs this often. */
 const reportSeconds = 5;
@@ -36,6 +41,18 @@ export class NotReadyError extends Error {
   }
 }
 
+/** What a wait needs to know about a release. */
+export interface AwaitedRelease extends Examined {
+  readonly timeoutSeconds: number;
+  /** They are asked where a container listens. */
+  readonly nodes: readonly HostAccess[];
+  /** A sentence for a release that may only need more time. */
+  readonly slowAdvice: string;
+}
+
+/** Does some work with the API. */
+export type WithApi = <T>(work: (api: KubernetesApi) => Promise<T>) => Promise<T>;
+
 interface Observation {
   readonly rollout: Rollout;
   readonly findings: readonly Finding[];
@@ -48,10 +65,11 @@ interface Observation {
  */
 export async function awaitReady(
   session: Session,
-  inputs: ReleaseCheckInputs,
+  withApi: WithApi,
+  inputs: AwaitedRelease,
   objects: readonly Released[],
 ): Promise<readonly Pod[]> {
-  const { release, kubeconfig, timeoutSeconds: seconds } = inputs;
+  const { release, timeoutSeconds: seconds } = inputs;
   const readiness = new Readiness();
   const began = Date.now();
   let deadline = began + seconds * 1000;
@@ -59,11 +77,11 @@ export async function awaitReady(
 
   const look = async (api: KubernetesApi) => {
     const rollout = await advanceRollout(api, objects);
-    const findings = await findingsAmong(getFrom(api), inputs.namespace, rollout.pods);
+    const findings = await findingsAmong(api, inputs.namespace, rollout.pods);
     const now = Date.now();
     const isOtherStarting =
       [...starting].some((other) => other !== release) ||
-      (findings.some(hasFailed) && (await isHelmRunning(getFrom(api))));
+      (findings.some(hasFailed) && (await isHelmRunning(api)));
     const { outcome, isStarting } = readiness.assess(rollout, findings, isOtherStarting, now);
     if (outcome === "ready") return rollout.pods;
     starting[isStarting ? "add" : "delete"](release);
@@ -92,11 +110,10 @@ export async function awaitReady(
     session.progress(`waiting for the API: ${error.message}`);
     return undefined;
   };
-  const attempt = () => withApi(kubeconfig, look).catch(unlessSilent);
+  const attempt = () => withApi(look).catch(unlessSilent);
   try {
     // The outer one keeps the connection open. An inner one is of no use after its first timeout.
     return (await withApi(
-      kubeconfig,
       async () =>
         (await poll(session, reportSeconds, attempt, 0.25)) ?? poll(session, Infinity, attempt),
     ))!;
@@ -108,19 +125,18 @@ export async function awaitReady(
 function diagnosesOf(
   reader: Session,
   api: KubernetesApi,
-  inputs: ReleaseCheckInputs,
+  inputs: AwaitedRelease,
   findings: readonly Finding[],
 ) {
-  const hosts = { reader, nodes: inputs.upgrade.nodes.map(({ access }) => access) };
-  const sources = { get: getFrom(api), text: (path: string) => api.text(path), hosts };
-  return diagnose(sources, inputs, findings);
+  const hosts = { reader, nodes: inputs.nodes };
+  return diagnose({ api, hosts }, inputs, findings);
 }
 
 /** @param seconds the timeout, if that has ended the wait */
 async function failure(
   session: Session,
   api: KubernetesApi,
-  inputs: ReleaseCheckInputs,
+  inputs: AwaitedRelease,
   { rollout, findings }: Observation,
   seconds: number | undefined,
 ): Promise<NotReadyError> {
@@ -134,11 +150,50 @@ async function failure(
   const heading = [`${release} is not ready after ${seconds} s`, ...rollout.missing].join(": ");
   const lines = renderDiagnoses(heading, diagnoses);
   if (diagnoses.some(hasFailed)) return new NotReadyError(lines, false);
-  const advice =
-    `Nothing was interrupted. If it only needs more time, \`${upCommand(release, inputs.upgrade)}\` waits again and restarts nothing, ` +
-    `and \`timeout\` of ${release} makes a run wait longer.`;
   return new NotReadyError(
-    [...lines, advice],
+    [...lines, inputs.slowAdvice],
     diagnoses.every((diagnosis) => diagnosis.advice === undefined),
   );
+}
+
+/**
+ * The same wait for a command, which reaches the API through a control plane.
+ * @returns lines about why it is not ready, of which the first has the causes; none if it is
+ */
+export async function reasonsNotReady(
+  api: SshApi,
+  site: Site,
+  release: Release,
+  { objects, secrets, seconds = helmSecondsOf(release) }: CommandWait = {},
+): Promise<string[]> {
+  const named = { release: release.name, namespace: release.namespace };
+  const newest = objects ? undefined : await newestRevision(api, named);
+  const released = newest ? awaitedObjects(newest) : [];
+  const workloads = released.filter(({ kind }) =>
+    /^(Deployment|StatefulSet|DaemonSet)$/.test(kind),
+  );
+  const awaited = {
+    ...named,
+    isChart: release.programs === undefined,
+    secrets: secrets ?? (await liveSecretsOf(api, site, release, await latestPods(api, named))),
+    timeoutSeconds: seconds,
+    nodes: site.hosts.filter((host) => isNode(host) && host.state === "present").map(accessOf),
+    slowAdvice: `If it only needs more time, raise \`timeout\` of ${release.name}.`,
+  };
+  try {
+    await awaitReady(api.session, (work) => work(api), awaited, objects ?? workloads);
+    return [];
+  } catch (error) {
+    if (error instanceof NotReadyError) return error.message.split("\n");
+    throw error;
+  }
+}
+
+interface CommandWait {
+  /** @default the workloads that keep running, as Helm has last released them */
+  readonly objects?: readonly Released[];
+  /** They are masked. @default those that the cluster has for the release */
+  readonly secrets?: readonly string[];
+  /** @default as for a run */
+  readonly seconds?: number | undefined;
 }

@@ -1,7 +1,7 @@
-import { databaseAt } from "#components/data/volumes/database-folders";
-import { containersOf, isReady, type Pod } from "#components/kubernetes/live/pods/pod";
-import { hasFailed } from "../../diagnosis/diagnose";
-import { type Finding, findingsOf, keepsRunning, specOf } from "../../diagnosis/findings";
+import { databaseAt } from "../../data/volumes/database-folders";
+import { containersOf, isReady, type Pod } from "../../kubernetes/live/pods/pod";
+import { hasFailed } from "../diagnosis/diagnose";
+import { type Finding, findingsOf, keepsRunning, specOf } from "../diagnosis/findings";
 import { isComplete, type Rollout } from "./rollout";
 
 /** A container without a probe is ready until it crashes, so it has to run this long. */

@@ -1,13 +1,8 @@
-import type { KubernetesApi } from "#components/kubernetes/live/api/api";
-import {
-  type Get,
-  getFrom,
-  type StoredRelease,
-} from "#components/kubernetes/live/api/helm-records";
-import { isReady, type Pod, shouldRun } from "#components/kubernetes/live/pods/pod";
-import { at, isCustomResource } from "../../charts/objects";
-import { itemsAt } from "../../upgrade/cluster";
-import { type Released, releasedObjects } from "../../live/manifest";
+import type { KubernetesApi } from "../../kubernetes/live/api/api";
+import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
+import { isReady, type Pod, shouldRun } from "../../kubernetes/live/pods/pod";
+import { at, isCustomResource } from "../charts/objects";
+import { type Released, releasedObjects } from "../live/manifest";
 import { awaitedKinds, type Share, type Workload } from "./workloads";
 
 /** The state of a release's workloads. */
@@ -43,12 +38,15 @@ export function awaitedObjects({ manifest, name, namespace }: StoredRelease): Re
 }
 
 /** @param objects from `awaitedObjects` */
-export async function readRollout(get: Get, objects: readonly Released[]): Promise<Rollout> {
+export async function readRollout(
+  api: KubernetesApi,
+  objects: readonly Released[],
+): Promise<Rollout> {
   const namespaces = [...new Set(objects.map(({ metadata }) => metadata.namespace!))];
   const found = await Promise.all(
     namespaces.map((namespace) =>
       readNamespace(
-        get,
+        api,
         namespace,
         objects.filter(({ metadata }) => metadata.namespace === namespace),
       ),
@@ -68,9 +66,9 @@ export async function readRollout(get: Get, objects: readonly Released[]): Promi
   };
 }
 
-async function readNamespace(get: Get, namespace: string, objects: readonly Released[]) {
+async function readNamespace(api: KubernetesApi, namespace: string, objects: readonly Released[]) {
   const list = <Item>(group: string, kind: string) =>
-    itemsAt<Item>(get, `/${group}/v1/namespaces/${namespace}/${kind.toLowerCase()}s`);
+    api.list<Item>(`/${group}/v1/namespaces/${namespace}/${kind.toLowerCase()}s`);
   const kinds = [...new Set(objects.map(({ kind }) => kind))];
   // First, so that the pods are at least as new as what their controllers have observed.
   const lists = await Promise.all(
@@ -94,10 +92,10 @@ export async function advanceRollout(
   api: KubernetesApi,
   objects: readonly Released[],
 ): Promise<Rollout> {
-  const rollout = await readRollout(getFrom(api), objects);
+  const rollout = await readRollout(api, objects);
   for (const { metadata } of rollout.blocking) {
     const path = `/api/v1/namespaces/${metadata.namespace}/pods/${metadata.name}`;
-    await api.request({ method: "DELETE", path });
+    await api.delete(path);
   }
   return rollout;
 }

@@ -1,6 +1,6 @@
 import type { Session } from "#provider/kind";
-import type { KubernetesApi } from "#components/kubernetes/live/api/api";
-import { isReady, type Pod } from "#components/kubernetes/live/pods/pod";
+import type { KubernetesApi } from "../api/api";
+import { isReady, type Pod } from "./pod";
 import { poll } from "#provider/poll";
 
 interface AccountPod extends Pod {
@@ -19,14 +19,11 @@ const timeoutSeconds = 60;
  * and refuses these pods until the kubelet renews their token, up to 48 minutes later. Only pods with a token, and with
  * an owner that recreates them, count.
  *
- * The cluster's own add-ons have the same problem, but are repaired through a host: without them, the workstation may
- * not reach the API at all.
- *
  * @param path of the account: "/api/v1/namespaces/web/serviceaccounts/visits"
  * @throws SilentApiError, RefusedError
  */
-export async function outlivedPods(api: KubernetesApi, path: string): Promise<string[]> {
-  const account = await api.request<AccountPod>({ method: "GET", path });
+export async function outlivedPodsOf(api: KubernetesApi, path: string): Promise<string[]> {
+  const account = await api.get<AccountPod>(path);
   if (account === undefined) return [];
   const { creationTimestamp } = account.metadata;
   const older = (await replaceablePods(api, podsOf(path))).filter(
@@ -46,7 +43,7 @@ export async function renewOutlived(
     session,
     api,
     podsOf(path),
-    await outlivedPods(api, path),
+    await outlivedPodsOf(api, path),
     "is older than its service account",
   );
 }
@@ -63,7 +60,7 @@ export async function replacePods(
   const wanted = readyOf(await replaceablePods(api, list));
   for (const name of names) {
     session.progress(`restarting ${name}, which ${reason}`);
-    await api.request({ method: "DELETE", path: `${list.split("?")[0]}/${name}` });
+    await api.delete(`${list.split("?")[0]}/${name}`);
     await poll(session, timeoutSeconds, async () =>
       readyOf((await replaceablePods(api, list)).filter((pod) => pod.metadata.name !== name)) >=
       wanted
@@ -78,11 +75,7 @@ const podsOf = (account: string) =>
 
 /** The pods of a list that have an owner, have not finished, and are not being deleted. */
 export async function replaceablePods(api: KubernetesApi, path: string): Promise<AccountPod[]> {
-  const found = await api.request<{ readonly items: readonly AccountPod[] }>({
-    method: "GET",
-    path,
-  });
-  return (found?.items ?? []).filter(
+  return (await api.list<AccountPod>(path)).filter(
     ({ metadata, status }) =>
       metadata.deletionTimestamp === undefined &&
       metadata.ownerReferences?.length &&

@@ -1,6 +1,6 @@
 import { isMapping } from "#inventory/is-mapping";
 import { propertyPath, sameValue } from "#provider/grpc/detailed-diff";
-import { type Fields, without } from "../api/fields";
+import { type Fields, without } from "./fields";
 
 /**
  * A description of each difference between a live object and the wanted one, by path:

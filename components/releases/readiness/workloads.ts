@@ -1,15 +1,15 @@
 /** How far each kind of workload is with its newest template. Pure. */
-import type { Metadata } from "#components/kubernetes/live/api/types";
+import type { Metadata } from "../../kubernetes/live/api/types";
 import {
   type ContainerStatus,
   isFailing,
   isReady,
   type Pod,
   shouldRun,
-} from "#components/kubernetes/live/pods/pod";
-import { replacesAllPods } from "../../charts/restarts";
-import { hasFailed } from "../../diagnosis/diagnose";
-import { findingsOf } from "../../diagnosis/findings";
+} from "../../kubernetes/live/pods/pod";
+import { replacesAllPods } from "../charts/restarts";
+import { hasFailed } from "../diagnosis/diagnose";
+import { findingsOf } from "../diagnosis/findings";
 
 /** The fields that its progress depends on, of whichever kind has them. */
 export interface Workload {

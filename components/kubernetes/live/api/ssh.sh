@@ -1,0 +1,17 @@
+. ../node/node.sh
+
+# One request to the host's own API server, as its administrator. Prints the response's body, and
+# then its status on a line of its own. With a `$type`, the request's body comes from stdin.
+request_api() {
+  on_node
+  own_server
+  [ -n "$(member)" ] || exit $NO_MEMBER
+  scratch
+  umask 077
+  for part in certificate key; do
+    sed -n "s/^ *client-$part-data: //p" "$KUBECONFIG" | base64 -d
+  done >"$tmp/client.pem"
+  set -- --cacert "$etc/pki/ca.crt" --cert "$tmp/client.pem" -H "Accept: $accept" -w '\n%{http_code}'
+  [ -z "$type" ] || set -- "$@" -H "Content-Type: $type" --data-binary @-
+  curl -q -sS --globoff --noproxy '*' --max-time "$seconds" "$@" -X "$method" "https://$server$path"
+}
