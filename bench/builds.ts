@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { parse } from "yaml";
 import type { Mirror } from "../artifacts/resolve";
-import { renderRegistries } from "../components/addons/builds/kinds/built-images/options";
+import { renderRegistries } from "../components/addons/builds/kinds/built-images/building";
 import { buildkitFolder } from "../components/addons/builds/live/places";
 import { LabSite } from "../test/lab/support/site";
 import { answerOf, baseImage, toyApp, toyDockerfile, toyInventory } from "../test/lab/support/toy";

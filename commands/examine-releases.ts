@@ -1,14 +1,11 @@
 /** For `status` and `ps`: why releases do not work, as a run would say it. */
 import { setTimeout as pause } from "node:timers/promises";
 import { type Examination, TIMEOUT_SECONDS } from "../components/common/health-topic";
-import { SshApi } from "../components/kubernetes";
-import {
-  diagnosePods,
-  lastLogLines,
-  latestPods,
-  liveSecretsOf,
-  type Release,
-} from "../components/releases";
+import { SshApi } from "../components/kubernetes/live/api/ssh";
+import { diagnosePods, latestPods } from "../components/releases/diagnosis/diagnose";
+import { liveSecretsOf } from "../components/releases/diagnosis/live-secrets";
+import { lastLogLines } from "../components/releases/diagnosis/logs";
+import type { Release } from "../components/releases/schema";
 import type { Host, Site } from "../inventory/site";
 import { accessOf, type HostAccess } from "../provider/access";
 import { withSession } from "./site";

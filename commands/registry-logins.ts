@@ -1,4 +1,4 @@
-import { passwordSetting } from "../components/addons/registries";
+import { passwordSetting } from "../components/addons/registries/schema";
 import { readStackSecret, type Workspace } from "./pulumi-cli";
 import type { Login, Logins } from "../artifacts/registry";
 import { inventoriesOf } from "../artifacts/stated";

@@ -4,7 +4,7 @@ import { loadArtifacts } from "../artifacts/load";
 import type { Caveat, Offer, Versioned } from "../artifacts/newer";
 import type { ArtifactSources } from "../artifacts/resolve";
 import { layers } from "../components/layers";
-import type { Release } from "../components/releases";
+import type { Release } from "../components/releases/schema";
 import type { ImageReference } from "../inventory/image-reference";
 import { type SiteFiles, textsOf } from "../inventory/load";
 import { examine, siteWithoutHostKeys } from "../inventory/read";

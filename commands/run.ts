@@ -1,5 +1,4 @@
-import { createInterface } from "node:readline/promises";
-import { askHidden, interruptible } from "./hidden-prompt";
+import { createInterface, type Interface } from "node:readline/promises";
 import { InventoryError } from "../inventory/inventory-error";
 import { projectFolder } from "../inventory/project";
 import { UsageError } from "./command-line";
@@ -108,5 +107,27 @@ class Terminal {
 
   close(): void {
     this.lines.close();
+  }
+}
+
+/** Lets Ctrl-C end the process. readline would only stop reading, while open connections keep the process alive. */
+function interruptible(lines: Interface): Interface {
+  return lines.on("SIGINT", () => {
+    lines.close();
+    process.kill(process.pid, "SIGINT");
+  });
+}
+
+/** Asks on the terminal, without showing what is typed. */
+async function askHidden(question: string): Promise<string> {
+  // Turns the terminal's echo off, and has no output for its own.
+  const hidden = interruptible(createInterface({ input: process.stdin, terminal: true }));
+  // The standard output may be redirected to a file.
+  process.stderr.write(question);
+  try {
+    return await hidden.question("");
+  } finally {
+    hidden.close();
+    process.stderr.write("\n");
   }
 }

@@ -1,8 +1,9 @@
 import { setTimeout as pause } from "node:timers/promises";
+import { heldLeases } from "../components/data/lifecycle/operation";
+import { stallSeconds } from "../components/data/lifecycle/watchdog";
 import { layers } from "../components/layers";
-import { heldLeases, stallSeconds } from "../components/data/lifecycle";
-import { withRenderedCharts } from "../components/releases";
 import { duration } from "../components/common/units";
+import { withRenderedCharts } from "../components/releases/charts/prerender";
 import { loadSite, type SiteFiles, textsOf } from "../inventory/load";
 import { inventoryOf, readInventory } from "../inventory/project";
 import { examine, readHosts, readSite, siteWithoutHostKeys, type Texts } from "../inventory/read";

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
-import { folderAt } from "../components/data/backups";
-import type { DataPlaces } from "../components/releases";
+import { folderAt } from "../components/data/backups/live/places";
+import type { DataPlaces } from "../components/releases/data/refusals";
 import { Ownership } from "../provider/ownership/ownership";
 import { emptyState, parseState, type StackState } from "../provider/stack-state";
 import { UsageError } from "./command-line";

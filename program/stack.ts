@@ -1,13 +1,17 @@
 import * as pulumi from "@pulumi/pulumi";
 import { loadArtifacts } from "../artifacts/load";
+import type { ArtifactSources } from "../artifacts/resolve";
 import { outOfSupport } from "../artifacts/support";
+import { withBuiltTags } from "../components/addons/builds/tags";
 import type { DatacentreArgs } from "../components/datacentre";
+import { alteredChartFaults, readChartFiles } from "../components/releases/charts/files";
 import { programSecretFaults } from "../components/releases/secrets/validate";
 import { forwardingAdvice } from "../components/site/exposure";
 import { layers } from "../components/layers";
 import { loginWarnings } from "../components/addons/ports/logins";
 import { withRenderedCharts } from "../components/releases/charts/prerender";
 import type { Secrets } from "../components/common/secrets";
+import type { SiteArtifacts } from "../components/stages";
 import { renderFault } from "../inventory/fault";
 import { type SiteFiles, textsOf } from "../inventory/load";
 import { projectFolder } from "../inventory/project";
@@ -15,7 +19,6 @@ import { examine } from "../inventory/read";
 import { previewedInventory } from "../inventory/replacement";
 import type { Site } from "../inventory/site";
 import { preparedSite } from "./prepared-site";
-import { withProjectFiles } from "./project-files";
 import { stateKeyFaults } from "./state-backup";
 
 /**
@@ -83,4 +86,16 @@ async function warnOfMaas(site: Site, secrets: Secrets): Promise<void> {
 
 function plain<T>(value: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => void value.apply((known) => resolve(known as T)));
+}
+
+/** Adds what the project's build contexts and charts decide, so that no component has to read them. */
+export function withProjectFiles(
+  declared: Site,
+  sources: ArtifactSources,
+  project: string,
+): { readonly site: Site; readonly artifacts: SiteArtifacts } {
+  const { site, faults: contextFaults } = withBuiltTags(declared, project);
+  const charts = readChartFiles(site, sources, project);
+  const faults = [...alteredChartFaults(site, sources), ...contextFaults];
+  return { site, artifacts: { ...sources, charts, faults } };
 }

@@ -1,24 +1,27 @@
-import { inMesh, localPorts, ports } from "../../components/common/metrics-ports";
 import {
-  alertmanagerName,
-  configuration,
   heartbeatAlert,
-  receiverNames,
   type Receivers,
   receiverSettings,
+} from "../../components/addons/monitoring/alerts-schema";
+import { configuration } from "../../components/addons/monitoring/daemons";
+import {
+  alertmanagerName,
+  proxiedReceivers,
+  type ReceiverName,
+  receiverNames,
   renderAlertmanager,
   secretReceivers,
-} from "../../components/addons/monitoring";
+} from "../../components/addons/monitoring/receivers";
+import { inMesh, localPorts, ports } from "../../components/common/metrics-ports";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
-import { sha256 } from "../../provider/text";
+import { rows, sha256 } from "../../provider/text";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
 import { onSite, type SiteContext } from "../site";
 import { printable, table } from "../table";
-import { type Result, resultsOf } from "./results";
 
 const usage = `${command("alert", "--test [--stack STACK]")}
 
@@ -126,3 +129,40 @@ export const alertCommand: Command<{ readonly stack: string }> = {
   parse: parseAlert,
   work: onSite((_args, context) => sendTest(context)),
 };
+
+/** What became of the test message of one receiver. */
+interface Result {
+  readonly receiver: ReceiverName;
+  readonly accepted: boolean;
+  readonly answer: string;
+}
+
+interface LogLine {
+  readonly msg?: string;
+  readonly receiver?: string;
+  readonly err?: string;
+}
+
+/** @param facts of alert.sh: Alertmanager's log in JSON, and the alert proxy's last answers */
+export function resultsOf(receivers: Receivers, facts: Readonly<Record<string, string>>): Result[] {
+  const log = rows(facts["log"])
+    .filter((line) => line.startsWith("{") && line.endsWith("}"))
+    .map((line) => JSON.parse(line) as LogLine);
+  const ofProxy = JSON.parse(facts["answers"] || "{}") as Partial<Record<ReceiverName, string>>;
+  return receiverNames(receivers).map((receiver) => {
+    const name = alertmanagerName(receiver);
+    const own = log.filter(
+      (line) =>
+        line.msg?.startsWith("Notify") &&
+        (line.receiver === name || line.err?.startsWith(`${name}/`)),
+    );
+    const accepted = own.some(({ msg }) => msg === "Notify success");
+    const error = own[0]?.err?.replace(/^.* after \d+ attempts: /, "");
+    const proxied =
+      own.length > 0 && proxiedReceivers(receivers).includes(receiver)
+        ? ofProxy[receiver]
+        : undefined;
+    const answer = accepted ? (proxied ?? "") : (proxied ?? error ?? "no answer within 30 seconds");
+    return { receiver, accepted, answer };
+  });
+}

@@ -1,10 +1,16 @@
+import { detachedScript } from "../../components/data/backups/live/borg";
+import { backupConstants } from "../../components/data/backups/live/places";
+import { planBackups } from "../../components/data/backups/plan";
+import { planReleaseBackups } from "../../components/data/backups/plan-releases";
+import { unlimitedSeconds } from "../../components/data/lifecycle/watchdog";
+import { releaseNamed } from "../../components/data/recovery/release-named";
 import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
+import { shellScripts } from "../../provider/shell-file";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
 import type { Command } from "../run";
-import { onSite } from "../site";
-import { backUpHosts } from "./hosts";
+import { onSite, type SiteContext } from "../site";
 import { pruneBackups } from "./prune";
-import { backUpRelease } from "./release";
 import { acceptSizes } from "./sizes";
 import { readStack } from "./stack";
 import { backUpState } from "./state";
@@ -82,3 +88,60 @@ export const backupCommand: Command<BackupArgs> = {
       : backUpRelease(args.release, context);
   }),
 };
+
+const text = shellScripts(__dirname, "hosts.sh", backupConstants)("back_up_host");
+
+/**
+ * Runs each host's nightly backup now, in turn, since the backup of a release uses the repositories of several.
+ * @returns whether all have succeeded
+ */
+async function backUpHosts({ site, session, say }: SiteContext): Promise<boolean> {
+  const ofReleases = planReleaseBackups(site);
+  let succeeded = true;
+  for (const { host, cluster } of planBackups(site)) {
+    const report = (line: string) => say(`${host.name}: ${line}`);
+    if (host.state !== "present") {
+      report(`skipped, since it is declared ${host.state}`);
+      continue;
+    }
+    const releases =
+      ofReleases?.by.host === host ? ofReleases.releases.map(({ name }) => name) : [];
+    report(
+      `backing up ${["its files", ...(cluster ? ["the cluster"] : []), ...releases].join(", ")}`,
+    );
+    const failure = await session
+      .run(accessOf(host), { text }, { timeoutSeconds: unlimitedSeconds, onProgress: report })
+      .then(
+        ({ facts }) => facts["failed"],
+        ({ message }: Error) => message,
+      );
+    report(failure === undefined ? "backed up" : `the backup has failed: ${failure}`);
+    succeeded &&= failure === undefined;
+  }
+  return succeeded;
+}
+
+/** Runs a release's nightly backup now. @throws UsageError */
+export async function backUpRelease(
+  release: string,
+  { site, session, say }: SiteContext,
+): Promise<boolean> {
+  releaseNamed(site, release);
+  const plan = planReleaseBackups(site);
+  if (!plan?.releases.some(({ name }) => name === release))
+    throw new UsageError(
+      `${release} has no backups of its own; add \`releases: { ${release}: {} }\` to \`backups\`, and run \`npx croft up\``,
+    );
+  say(`The backup runs on ${plan.by.host.name}, and continues there if this command ends.`);
+  const { stdout, facts } = await session.run(
+    accessOf(plan.by.host),
+    { text: detachedScript("follow_backup"), vars: { release } },
+    { timeoutSeconds: unlimitedSeconds, onProgress: say },
+  );
+  if ("missing" in facts)
+    throw new UsageError(
+      `the backups of ${release} are not set up yet; run \`npx croft up\` first`,
+    );
+  say(stdout.trim());
+  return true;
+}

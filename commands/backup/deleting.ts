@@ -1,14 +1,10 @@
 /** Deletes archives, also from a repository that has reached its reserve. */
-import {
-  backupConstants,
-  folderAt,
-  planBackups,
-  planReleaseBackups,
-  presentServers,
-  serverScript,
-} from "../../components/data/backups";
-import { type Reader, readerVars } from "../../components/data/recovery";
-import { runWatched } from "../../components/data/lifecycle";
+import { backupConstants, folderAt } from "../../components/data/backups/live/places";
+import { serverScript } from "../../components/data/backups/live/server";
+import { planBackups, presentServers } from "../../components/data/backups/plan";
+import { planReleaseBackups } from "../../components/data/backups/plan-releases";
+import { runWatched } from "../../components/data/lifecycle/watchdog";
+import { type Reader, readerVars } from "../../components/data/recovery/readers";
 import type { Site } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";

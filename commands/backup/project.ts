@@ -3,9 +3,9 @@ import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, statSyn
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { create } from "tar";
-import { ContextError, readContext } from "../../components/addons/builds";
-import type { Build } from "../../components/releases";
+import { ContextError, readContext } from "../../components/addons/builds/live/context";
 import { size } from "../../components/common/units";
+import type { Build } from "../../components/releases/schema/build";
 import { declaredInventory, includedBy } from "../../inventory/include/files";
 import { dependenciesOf } from "../../inventory/project";
 import { replacementFile, unfinishedReplacement } from "../../inventory/replacement";

@@ -1,5 +1,6 @@
 /** Which archives `backup prune` deletes. components/data/lifecycle/croft_lifecycle/archives.py describes their names. */
-import { findMark, isOfHost, parseComment, releaseSeries } from "../../components/data/backups";
+import { findMark, parseComment } from "../../components/data/backups/live/archive-comment";
+import { isOfHost, releaseSeries } from "../../components/data/backups/live/places";
 
 export interface SurveyedArchive {
   readonly name: string;

@@ -1,17 +1,10 @@
-import {
-  folderAt,
-  isOfHost,
-  parseSizeNote,
-  presentServers,
-  serverScript,
-} from "../../components/data/backups";
-import {
-  lastWithSnapshot,
-  openRepository,
-  parseArchives,
-  type Reader,
-} from "../../components/data/recovery";
+import { folderAt, isOfHost } from "../../components/data/backups/live/places";
+import { serverScript } from "../../components/data/backups/live/server";
+import { parseSizeNote } from "../../components/data/backups/live/sizes";
+import { presentServers } from "../../components/data/backups/plan";
 import { counted, size } from "../../components/common/units";
+import { lastWithSnapshot, parseArchives } from "../../components/data/recovery/archives";
+import { openRepository, type Reader } from "../../components/data/recovery/readers";
 import { accessOf } from "../../provider/access";
 import { rows } from "../../provider/text";
 import { UsageError } from "../command-line";

@@ -1,10 +1,7 @@
-import {
-  backupConstants,
-  planBackups,
-  planReleaseBackups,
-  releaseSeries,
-} from "../../components/data/backups";
-import { allArchivesOf } from "../../components/data/recovery";
+import { backupConstants, releaseSeries } from "../../components/data/backups/live/places";
+import { planBackups } from "../../components/data/backups/plan";
+import { planReleaseBackups } from "../../components/data/backups/plan-releases";
+import { allArchivesOf } from "../../components/data/recovery/archives";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { rows } from "../../provider/text";

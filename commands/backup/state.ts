@@ -1,5 +1,5 @@
-import { planBackups, stateBackupPlan } from "../../components/data/backups";
-import { archiveScript, TIMEOUT_SECONDS } from "../../components/data/recovery";
+import { planBackups, stateBackupPlan } from "../../components/data/backups/plan";
+import { archiveScript, TIMEOUT_SECONDS } from "../../components/data/recovery/archives";
 import type { Site } from "../../inventory/site";
 import { accessOf, type HostAccess } from "../../provider/access";
 import { identityOf } from "../../provider/ownership/owner";

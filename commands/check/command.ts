@@ -2,27 +2,24 @@ import { existsSync } from "node:fs";
 import { loadArtifacts } from "../../artifacts/load";
 import type { ArtifactSources } from "../../artifacts/resolve";
 import { outOfSupport } from "../../artifacts/support";
-import { withBuiltTags } from "../../components/addons/builds";
-import { layers } from "../../components/layers";
-import { uncoveredWarnings } from "../../components/data/recovery";
+import { withBuiltTags } from "../../components/addons/builds/tags";
+import { connectorFaults } from "../../components/addons/network-policies/connector";
 import {
   blockedWarnings,
-  connectorFaults,
   openChartWarnings,
-} from "../../components/addons/network-policies";
-import { loginFaults, loginWarnings } from "../../components/addons/ports";
+} from "../../components/addons/network-policies/warnings";
+import { loginFaults, loginWarnings } from "../../components/addons/ports/logins";
+import { uncoveredWarnings } from "../../components/data/recovery/coverage";
+import { nestedPathWarnings } from "../../components/data/volumes/writable";
+import { layers } from "../../components/layers";
 import type { ComponentFault } from "../../components/common/refuse";
-import {
-  alteredChartFaults,
-  imageWarnings,
-  missingHelm,
-  renderingFaults,
-  renderingWarnings,
-  sharedWriterWarnings,
-  withRenderedCharts,
-} from "../../components/releases";
+import { alteredChartFaults } from "../../components/releases/charts/files";
+import { missingHelm } from "../../components/releases/charts/helm";
+import { withRenderedCharts } from "../../components/releases/charts/prerender";
+import { renderingFaults, renderingWarnings } from "../../components/releases/charts/validate";
+import { imageWarnings } from "../../components/releases/containers/images";
+import { sharedWriterWarnings } from "../../components/releases/data/shared-writers";
 import { lockFaults } from "../../components/site/prerequisites";
-import { nestedPathWarnings } from "../../components/data/volumes";
 import { renderFault } from "../../inventory/fault";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";

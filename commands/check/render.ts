@@ -1,17 +1,13 @@
-import type { Target } from "../../components/data/backups";
-import { planDns } from "../../components/addons/dns";
-import { proxyHosts } from "../../components/loadbalancer";
-import { exposedPorts } from "../../components/addons/ports";
-import { planStorage } from "../../components/storage";
+import { planDns } from "../../components/addons/dns/plan";
+import { exposedPorts } from "../../components/addons/ports/exposed-ports";
+import { webAppHosts } from "../../components/addons/web/plan";
+import type { Target } from "../../components/data/backups/schema";
+import { locationOf } from "../../components/data/volumes/live/local-disk";
+import { localVolumes } from "../../components/data/volumes/local";
+import { planVolumes, usesProvisioner, volumesDirectory } from "../../components/data/volumes/plan";
+import { proxyHosts } from "../../components/loadbalancer/plan";
 import { counted, listNames } from "../../components/common/units";
-import {
-  localVolumes,
-  locationOf,
-  planVolumes,
-  usesProvisioner,
-  volumesDirectory,
-} from "../../components/data/volumes";
-import { webAppHosts } from "../../components/addons/web";
+import { planStorage } from "../../components/storage/plan";
 import { type Site, withRole } from "../../inventory/site";
 import { table } from "../table";
 

@@ -1,5 +1,5 @@
-import { nodeConstants } from "../../components/kubernetes";
-import { controlPlane } from "../../components/data/recovery";
+import { controlPlane } from "../../components/data/recovery/with-lease";
+import { nodeConstants } from "../../components/kubernetes/live/shell";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf, type HostAccess } from "../../provider/access";

@@ -1,4 +1,4 @@
-import { releaseNamed } from "../../components/data/recovery";
+import { releaseNamed } from "../../components/data/recovery/release-named";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";

@@ -1,5 +1,5 @@
-import { isReady, type Pod } from "../../components/kubernetes";
-import type { Release } from "../../components/releases";
+import { isReady, type Pod } from "../../components/kubernetes/live/pods/pod";
+import type { Release } from "../../components/releases/schema";
 import { parseImage } from "../../inventory/image-reference";
 import { rows } from "../../provider/text";
 

@@ -1,5 +1,5 @@
-import { releaseNamed } from "../../components/data/recovery";
-import { renderDiagnoses } from "../../components/releases";
+import { releaseNamed } from "../../components/data/recovery/release-named";
+import { renderDiagnoses } from "../../components/releases/diagnosis/diagnose";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { parseStackLine } from "../command-line";

@@ -1,5 +1,5 @@
 import { loadArtifacts } from "../../artifacts/load";
-import { withBuiltTags } from "../../components/addons/builds";
+import { withBuiltTags } from "../../components/addons/builds/tags";
 import { command } from "../../inventory/suggest";
 import {
   oneRelease,

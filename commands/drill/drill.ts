@@ -1,37 +1,35 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { planReleaseBackups } from "../../components/data/backups";
-import { missingBuilds } from "../../components/addons/builds";
-import { applyAll, fieldsOf, SshApi } from "../../components/kubernetes";
+import { missingBuilds } from "../../components/addons/builds/missing";
+import { planReleaseBackups } from "../../components/data/backups/plan-releases";
+import { hasStalled, runWatched } from "../../components/data/lifecycle/watchdog";
+import { chosen } from "../../components/data/recovery/archives";
+import { isHostPath, openBackup, select } from "../../components/data/recovery/contents";
+import { type Destination, destinationsOf } from "../../components/data/recovery/destinations";
+import { releaseNamed } from "../../components/data/recovery/release-named";
 import {
   backupsOfRelease,
-  chosen,
-  type Destination,
-  destinationsOf,
-  isHostPath,
-  openBackup,
-  releaseNamed,
   type RepositoryChoice,
-  type Restored,
-  select,
-  unpack,
-  withLease,
-} from "../../components/data/recovery";
-import { hasStalled, runWatched } from "../../components/data/lifecycle";
+} from "../../components/data/recovery/repositories";
+import { type Restored, unpack } from "../../components/data/recovery/restore";
+import { withLease } from "../../components/data/recovery/with-lease";
+import { sharedStorage } from "../../components/data/volumes/live/folders";
+import { volumesDirectory } from "../../components/data/volumes/plan";
+import { applyAll } from "../../components/kubernetes/live/api/api";
+import { fieldsOf } from "../../components/kubernetes/live/api/fields";
+import { SshApi } from "../../components/kubernetes/live/api/ssh";
+import { renderContextOf } from "../../components/releases/artifacts";
+import { imageFaults } from "../../components/releases/containers/images";
+import { lastLogLines } from "../../components/releases/diagnosis/logs";
+import { newestRevision } from "../../components/releases/live/record";
+import { renderContainers } from "../../components/releases/render";
+import type { Release } from "../../components/releases/schema";
+import { mentionsIn, pullSecretOf } from "../../components/releases/secrets/secrets";
+import { versionsIn } from "../../components/releases/upgrade/record";
 import {
   describeVersions,
-  imageFaults,
   imagesOf,
-  lastLogLines,
-  mentionsIn,
-  newestRevision,
-  pullSecretOf,
-  type Release,
-  renderContainers,
-  renderContextOf,
   type Versions,
-  versionsIn,
-} from "../../components/releases";
-import { sharedStorage, volumesDirectory } from "../../components/data/volumes";
+} from "../../components/releases/upgrade/versions";
 import { shown } from "../../inventory/one-line";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";

@@ -1,10 +1,10 @@
+import { workerOf } from "../../components/data/volumes/local";
 import {
   type Container,
   type ContainerVolume,
   isWithin,
-  type Release,
-} from "../../components/releases";
-import { workerOf } from "../../components/data/volumes";
+} from "../../components/releases/containers/containers";
+import type { Release } from "../../components/releases/schema";
 import type { Site } from "../../inventory/site";
 
 /** The namespace of a release's copy, and the name of the folder with its data. */

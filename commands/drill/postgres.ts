@@ -1,14 +1,10 @@
-import type { SshApi } from "../../components/kubernetes";
-import {
-  checkConversion,
-  databasesIn,
-  majorOf,
-  perform,
-  type Release,
-  updateAdvice,
-  type Values,
-  type Versions,
-} from "../../components/releases";
+import type { SshApi } from "../../components/kubernetes/live/api/ssh";
+import type { Values } from "../../components/releases/render/values";
+import type { Release } from "../../components/releases/schema";
+import { majorOf } from "../../components/releases/upgrade/postgres/layout";
+import { databasesIn, updateAdvice } from "../../components/releases/upgrade/postgres/plan";
+import { checkConversion, perform } from "../../components/releases/upgrade/postgres/steps";
+import type { Versions } from "../../components/releases/upgrade/versions";
 import type { Dialogue } from "../run";
 import { scratchNamespace } from "./plan";
 

@@ -1,14 +1,9 @@
 import { join } from "node:path";
-import { fieldsOf, without } from "../../components/kubernetes";
-import {
-  containersIn,
-  filled,
-  literally,
-  podLabels,
-  pullSecretOf,
-  type Values,
-  withSecrets,
-} from "../../components/releases";
+import { fieldsOf, without } from "../../components/kubernetes/live/api/fields";
+import { podLabels } from "../../components/releases/containers/containers";
+import { filled, literally, type Values } from "../../components/releases/render/values";
+import { pullSecretOf, withSecrets } from "../../components/releases/secrets/secrets";
+import { containersIn } from "../../components/releases/upgrade/versions";
 import { packageRoot } from "../../inventory/project";
 import { sortedEntries } from "../../inventory/sorted-entries";
 import { shellFile } from "../../provider/shell-file";

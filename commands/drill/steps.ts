@@ -1,23 +1,19 @@
-import { backupConstants } from "../../components/data/backups";
-import type {
-  KubernetesApi,
-  SshApi} from "../../components/kubernetes";
-import {
-  nodeConstants,
-  type Pod,
-  troubleOf,
-} from "../../components/kubernetes";
-import { runStep } from "../../components/data/lifecycle";
+import { backupConstants } from "../../components/data/backups/live/places";
+import { runStep } from "../../components/data/lifecycle/steps";
+import type { KubernetesApi } from "../../components/kubernetes/live/api/api";
+import type { SshApi } from "../../components/kubernetes/live/api/ssh";
+import { type Pod, troubleOf } from "../../components/kubernetes/live/pods/pod";
+import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { quotableLines } from "../../components/releases/diagnosis/logs";
+import type { Released } from "../../components/releases/live/manifest";
+import { reasonsNotReady } from "../../components/releases/readiness/await-ready";
 import {
   awaitWebApps,
-  backendsOf,
   describeResponse,
   isAnswer,
-  quotableLines,
-  reasonsNotReady,
-  type Release,
-  type Released,
-} from "../../components/releases";
+} from "../../components/releases/readiness/web-apps";
+import type { Release } from "../../components/releases/schema";
+import { backendsOf } from "../../components/releases/upgrade/plan";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { pollUntil } from "../../provider/poll";

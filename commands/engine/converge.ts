@@ -1,16 +1,20 @@
 /** The only place where commands run `pulumi up`. */
+import { existsSync, rmSync } from "node:fs";
+import { homedir, hostname, userInfo } from "node:os";
+import { resolve } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { withApi } from "../../components/kubernetes/live/api/https";
 import { command } from "../../inventory/suggest";
 import { withReport } from "../backup/report";
 import { readStack } from "../backup/stack";
 import { backUpState } from "../backup/state";
 import { UsageError } from "../command-line";
+import type { Workspace } from "../pulumi-cli";
 import type { CommandContext } from "../run";
 import { onSite } from "../site";
-import { apiOutage } from "./api";
+import { exportWithSecrets, resourcesIn } from "../stack-state";
 import { attachedPulumi, briefPulumi, quietPulumi, showErrors } from "./pulumi";
 import { type Scope, selectorsOf } from "./selectors";
-import { removeStaleLocks } from "./stale-lock";
 
 const displays = { none: quietPulumi, steps: briefPulumi, full: attachedPulumi };
 
@@ -140,4 +144,52 @@ export function saveState(stack: string, context: CommandContext): Promise<boole
     );
     return false;
   });
+}
+
+/**
+ * Why Pulumi's kubernetes plugin would skip its objects in a run that begins now. It tries the kubeconfig in the state once, and
+ * reports a failure only as a warning.
+ * @returns undefined if the API answers, or if the state has no such provider
+ */
+async function apiOutage(stack: string, workspace: Workspace): Promise<string | undefined> {
+  const state = await exportWithSecrets(stack, workspace);
+  const provider = resourcesIn(state).find(({ urn }) =>
+    urn.endsWith("Datacentre$pulumi:providers:kubernetes::kubernetes"),
+  );
+  const input = provider?.inputs?.["kubeconfig"] as string | { plaintext: string } | undefined;
+  if (input === undefined) return undefined;
+  const kubeconfig = typeof input === "string" ? input : (JSON.parse(input.plaintext) as string);
+  return withApi(kubeconfig, (api) => api.get("/api")).then(
+    () => undefined,
+    ({ message }: Error) => message,
+  );
+}
+
+/** How a file backend lists a lock. @see checkForLock in pkg/backend/diy/lock.go of Pulumi */
+const listedLock = /^\s*file:\/\/(.*?\.json)(?:\?\S*)?: created by (.*) \(pid (\d+)\) at /gm;
+
+/**
+ * Removes the locks that a process of this user on this workstation has left behind. Of any other, nobody here can tell.
+ * @param message Pulumi's error
+ * @returns whether there were any
+ */
+export function removeStaleLocks(message: string, project: string): boolean {
+  const stale = [...message.matchAll(listedLock)]
+    .filter(
+      ([, , owner, pid]) => owner === `${userInfo().username}@${hostname()}` && isGone(Number(pid)),
+    )
+    .map(([, path]) => resolve(project, decodeURIComponent(path!).replace(/^~/, homedir())))
+    .filter((file) => existsSync(file));
+  for (const file of stale)
+    for (const suffix of ["", ".attrs"]) rmSync(file + suffix, { force: true });
+  return stale.length > 0;
+}
+
+function isGone(pid: number): boolean {
+  try {
+    process.kill(pid, 0);
+    return false;
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === "ESRCH";
+  }
 }

@@ -1,5 +1,6 @@
 /** The ways in which commands start Pulumi's engine. All pass on the Leases that the command has. */
-import { heldLeases, inheritedVariable } from "../../components/data/lifecycle";
+import { inheritedVariable } from "../../components/data/lifecycle/lease";
+import { heldLeases } from "../../components/data/lifecycle/operation";
 import {
   passphraseVariable,
   type PulumiOptions,

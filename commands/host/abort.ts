@@ -1,5 +1,6 @@
-import { releaseNamed, withLease } from "../../components/data/recovery";
-import { readyControlPlane } from "../../components/kubernetes";
+import { releaseNamed } from "../../components/data/recovery/release-named";
+import { withLease } from "../../components/data/recovery/with-lease";
+import { readyControlPlane } from "../../components/kubernetes/live/membership/members";
 import { inventoryStep, replacementFile } from "../../inventory/replacement";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";

@@ -1,19 +1,15 @@
 /** Reads the backups for a replacement, each thing once. */
-import { isOfHost } from "../../components/data/backups";
+import { isOfHost } from "../../components/data/backups/live/places";
+import { type Archive, read, type ReadableArchive } from "../../components/data/recovery/archives";
+import { openBackup, type OpenBackup, select } from "../../components/data/recovery/contents";
 import {
-  type Archive,
   archivesOfOwner,
-  openBackup,
-  type OpenBackup,
-  read,
-  type ReadableArchive,
   readableArchives,
   releaseArchives,
   type RepositoryChoice,
-  select,
   type StoredBackup,
-} from "../../components/data/recovery";
-import { isInFolders } from "../../components/data/volumes";
+} from "../../components/data/recovery/repositories";
+import { isInFolders } from "../../components/data/volumes/backup-modes";
 import { removedAdvice } from "../restore/release";
 import type { Dialogue } from "../run";
 import type { SiteContext } from "../site";

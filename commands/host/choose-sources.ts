@@ -1,6 +1,7 @@
 /** Decides what becomes of each folder, by what the machines have in it. It asks about every doubt, and changes nothing. */
-import { planCopy } from "../../components/data/backups";
-import { diskDirectoryName, isWritten, volumeNamed } from "../../components/data/volumes";
+import { planCopy } from "../../components/data/backups/plan-copy";
+import { diskDirectoryName } from "../../components/data/volumes/live/local-disk";
+import { isWritten, volumeNamed } from "../../components/data/volumes/model";
 import type { Site } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import { UsageError } from "../command-line";

@@ -1,15 +1,14 @@
 /** Chooses the versions that releases start with: those that their data belong to, whatever the inventory declares by now. */
-import type { Archive } from "../../components/data/recovery";
+import type { Archive } from "../../components/data/recovery/archives";
+import { isWritten, volumesOf } from "../../components/data/volumes/model";
+import { chartImages, parseChartImage } from "../../components/releases/charts/images";
+import type { Release } from "../../components/releases/schema";
 import {
-  chartImages,
   chartVersionKey,
   describeVersions,
-  parseChartImage,
-  type Release,
   sameVersions,
   type Versions,
-} from "../../components/releases";
-import { isWritten, volumesOf } from "../../components/data/volumes";
+} from "../../components/releases/upgrade/versions";
 import { taggedImage } from "../../inventory/image-reference";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";

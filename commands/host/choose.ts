@@ -1,8 +1,10 @@
 /** Chooses the backups that lost volumes come from. */
-import { timeInName } from "../../components/data/backups";
-import type { Archive, StoredBackup } from "../../components/data/recovery";
+import { timeInName } from "../../components/data/backups/live/places";
 import { duration } from "../../components/common/units";
-import { isInFolders, siteVolumes, volumeNamed } from "../../components/data/volumes";
+import type { Archive } from "../../components/data/recovery/archives";
+import type { StoredBackup } from "../../components/data/recovery/repositories";
+import { isInFolders } from "../../components/data/volumes/backup-modes";
+import { siteVolumes, volumeNamed } from "../../components/data/volumes/model";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";

@@ -1,13 +1,12 @@
 /** What the cluster knows about the releases before a replacement. */
-import { controlPlaneStatuses, SshApi } from "../../components/kubernetes";
-import { runStep } from "../../components/data/lifecycle";
-import {
-  newestRevision,
-  phaseOf,
-  progressOf,
-  type Release,
-  type Versions,
-} from "../../components/releases";
+import { runStep } from "../../components/data/lifecycle/steps";
+import { SshApi } from "../../components/kubernetes/live/api/ssh";
+import { controlPlaneStatuses } from "../../components/kubernetes/live/membership/members";
+import { newestRevision } from "../../components/releases/live/record";
+import type { Release } from "../../components/releases/schema";
+import { phaseOf } from "../../components/releases/upgrade/phase";
+import { progressOf } from "../../components/releases/upgrade/record";
+import type { Versions } from "../../components/releases/upgrade/versions";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";

@@ -1,5 +1,5 @@
 /** The order in which the former machines give up their releases and data, before the inventory names the new ones. */
-import { planCopy } from "../../components/data/backups";
+import { planCopy } from "../../components/data/backups/plan-copy";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";

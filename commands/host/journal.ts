@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Versions } from "../../components/releases";
+import type { Versions } from "../../components/releases/upgrade/versions";
 import { replacementFile } from "../../inventory/replacement";
 import type { Host } from "../../inventory/site";
 import type { CephPlan } from "./ceph/plan";

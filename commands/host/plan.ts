@@ -1,6 +1,6 @@
 /** What the replacement of hosts concerns; pure. */
-import { planCopy } from "../../components/data/backups";
 import { listNames } from "../../components/common/units";
+import { planCopy } from "../../components/data/backups/plan-copy";
 import { type Host, type Site, withRole } from "../../inventory/site";
 import { resourcesIn } from "../stack-state";
 import type { CephPlan } from "./ceph/plan";

@@ -1,9 +1,9 @@
 /** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
-import { planCopy } from "../../components/data/backups";
-import { registryFolder } from "../../components/addons/builds";
-import { refuseUnkeptOnHosts } from "../../components/data/recovery";
-import { withRenderedCharts } from "../../components/releases";
+import { registryFolder } from "../../components/addons/builds/live/places";
+import { planCopy } from "../../components/data/backups/plan-copy";
+import { refuseUnkeptOnHosts } from "../../components/data/recovery/unkept";
 import { listNames } from "../../components/common/units";
+import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { pulumiOutput } from "../pulumi-cli";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";

@@ -1,22 +1,21 @@
 /** Whatever would make `pulumi up` refuse the new site, before anything is stopped. */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { planDataPlaces } from "../../components/releases/data/guard";
 import {
   type DataPlaces,
   dataRefusals,
-  planDataPlaces,
   storedMountsOf,
-} from "../../components/releases";
+} from "../../components/releases/data/refusals";
 import { inventoryOf } from "../../inventory/project";
 import { proposedInventory, replacingVariable } from "../../inventory/replacement";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import { previewOf } from "../engine/pulumi";
 import type { CommandContext } from "../run";
-import type { SiteContext } from "../site";
+import { ownTextsOf, type SiteContext } from "../site";
 import { lockedSite } from "../up/lock";
 import { editedInventory } from "../edit-inventory";
-import { ownTextsOf } from "../site";
 import type { Entries } from "./entries";
 import { editsOf } from "./machines";
 import { planMoves } from "./transfers";

@@ -1,4 +1,4 @@
-import { checkHealth, textsOf } from "../../components/site/health";
+import { checkHealth, textsOf } from "../../components/site/health/check";
 import {
   inventoryStep,
   replacementFile,

@@ -1,29 +1,24 @@
 /** Restores the lost volumes, while their releases are stopped or not installed yet. */
 import { posix } from "node:path";
-import { planCopy } from "../../components/data/backups";
-import { registryFolder } from "../../components/addons/builds";
+import { registryFolder } from "../../components/addons/builds/live/places";
+import { planCopy } from "../../components/data/backups/plan-copy";
+import { runWatched } from "../../components/data/lifecycle/watchdog";
+import { read, type ReadableArchive } from "../../components/data/recovery/archives";
+import { restoreSecrets, secretsIn } from "../../components/data/recovery/chart-secrets";
 import {
-  archivesOfOwner,
-  destinationOfClaim,
-  destinationOfPath,
-  discard,
-  exchange,
   isHostPath,
   type OpenBackup,
-  read,
-  type ReadableArchive,
-  releaseNamed,
-  type Restored,
-  restoreHostFiles,
-  restoreSecrets,
-  secretsIn,
   select,
   type Selection,
-  unpack,
-} from "../../components/data/recovery";
-import { runWatched } from "../../components/data/lifecycle";
-import type { Release } from "../../components/releases";
-import { sharedStorage, volumeNamed } from "../../components/data/volumes";
+} from "../../components/data/recovery/contents";
+import { destinationOfClaim, destinationOfPath } from "../../components/data/recovery/destinations";
+import { releaseNamed } from "../../components/data/recovery/release-named";
+import { archivesOfOwner } from "../../components/data/recovery/repositories";
+import { discard, exchange, type Restored, unpack } from "../../components/data/recovery/restore";
+import { restoreHostFiles } from "../../components/data/recovery/restore-steps";
+import { sharedStorage } from "../../components/data/volumes/live/folders";
+import { volumeNamed } from "../../components/data/volumes/model";
+import type { Release } from "../../components/releases/schema";
 import { withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";

@@ -1,7 +1,9 @@
-import { buildConstants } from "../../components/addons/builds";
-import { commandLine, confiningTo } from "../../components/data/recovery";
-import { interfaceOf, tincNetwork } from "../../components/mesh";
-import { folderConstants, writablePathsOn } from "../../components/data/volumes";
+import { buildConstants } from "../../components/addons/builds/live/places";
+import { commandLine, confiningTo } from "../../components/data/recovery/rsync";
+import { folderConstants } from "../../components/data/volumes/live/folders";
+import { writablePathsOn } from "../../components/data/volumes/writable";
+import { tincNetwork } from "../../components/mesh/live/names";
+import { interfaceOf } from "../../components/mesh/plan";
 import type { Host, Site } from "../../inventory/site";
 import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";

@@ -1,14 +1,11 @@
 /** The steps of the hand-over on real machines. */
 import { posix } from "node:path";
-import {
-  type LeasedRelease,
-  mirror,
-  releaseNamed,
-  routeBetween,
-  withLease,
-} from "../../components/data/recovery";
-import { runWatched } from "../../components/data/lifecycle";
-import { keep, readKept, secretsPlaceOf } from "../../components/releases";
+import { runWatched } from "../../components/data/lifecycle/watchdog";
+import { releaseNamed } from "../../components/data/recovery/release-named";
+import { mirror, routeBetween } from "../../components/data/recovery/rsync";
+import { type LeasedRelease, withLease } from "../../components/data/recovery/with-lease";
+import { secretsPlaceOf } from "../../components/releases/charts/plan";
+import { keep, readKept } from "../../components/releases/live/chart/secrets";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { Script } from "../../provider/kind";

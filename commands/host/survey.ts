@@ -1,9 +1,13 @@
 /** Finds out what the former and the new machines have. */
-import { buildsFolder } from "../../components/addons/builds";
-import { layerData } from "../../components/data/recovery";
-import { runWatched } from "../../components/data/lifecycle";
-import type { DataVolumes } from "../../components/releases";
-import { mountCheck, parseUnmounted, unmountedFaults } from "../../components/data/volumes";
+import { buildsFolder } from "../../components/addons/builds/live/places";
+import { runWatched } from "../../components/data/lifecycle/watchdog";
+import { layerData } from "../../components/data/recovery/layer-data";
+import {
+  mountCheck,
+  parseUnmounted,
+  unmountedFaults,
+} from "../../components/data/volumes/live/mount-check";
+import type { DataVolumes } from "../../components/releases/data/mounts";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import type { Script } from "../../provider/kind";

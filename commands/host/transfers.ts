@@ -1,26 +1,25 @@
 /** Which folders a new machine needs. Their sources are from the state, and their destinations from the inventory; pure. */
 import { posix } from "node:path";
-import { layerData } from "../../components/data/recovery";
+import { layerData } from "../../components/data/recovery/layer-data";
+import { isBackedUp } from "../../components/data/volumes/backup-modes";
+import { type Location, sharedStorage } from "../../components/data/volumes/live/folders";
+import { parseLocation } from "../../components/data/volumes/live/local-disk";
 import {
-  arrivals,
-  claimMounts,
-  containerKey,
-  type DataVolumes,
-  type Release,
-  storedMounts,
-} from "../../components/releases";
-import {
-  isBackedUp,
   isWritten,
-  type Location,
-  parseLocation,
-  placeAt,
-  planVolumes,
-  sharedStorage,
   type Volume,
   volumeNamed,
   volumesOf,
-} from "../../components/data/volumes";
+} from "../../components/data/volumes/model";
+import { placeAt } from "../../components/data/volumes/places";
+import { planVolumes } from "../../components/data/volumes/plan";
+import {
+  claimMounts,
+  containerKey,
+  type DataVolumes,
+  storedMounts,
+} from "../../components/releases/data/mounts";
+import { arrivals } from "../../components/releases/data/relocations";
+import type { Release } from "../../components/releases/schema";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { isWithin } from "../../inventory/validate/mounts";

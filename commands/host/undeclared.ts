@@ -1,17 +1,14 @@
 /** Finds the data on former machines that the inventory does not declare. */
 import { posix } from "node:path";
-import { isHostPath } from "../../components/data/recovery";
-import { storedMounts } from "../../components/releases";
+import { isHostPath } from "../../components/data/recovery/contents";
 import {
   findFolders,
   type Folders,
-  isClaim,
-  placeAt,
-  sharedFilesAt,
   sharedStorage,
-  siteVolumes,
-  undeclaredClaims,
-} from "../../components/data/volumes";
+} from "../../components/data/volumes/live/folders";
+import { isClaim, siteVolumes, undeclaredClaims } from "../../components/data/volumes/model";
+import { placeAt, sharedFilesAt } from "../../components/data/volumes/places";
+import { storedMounts } from "../../components/releases/data/mounts";
 import type { Host, Site } from "../../inventory/site";
 import { isWithin } from "../../inventory/validate/mounts";
 import { accessOf } from "../../provider/access";

@@ -1,15 +1,11 @@
 /** Finds out which versions releases have run and can run, and writes the chosen ones into the inventory. */
-import { buildersOf, planImages, tagsOn } from "../../components/addons/builds";
-import { releaseNamed } from "../../components/data/recovery";
-import { SshApi } from "../../components/kubernetes";
-import {
-  progressOf,
-  type Release,
-  removeRecord,
-  sameVersions,
-  type Versions,
-  writeRecord,
-} from "../../components/releases";
+import { tagsOn } from "../../components/addons/builds/live/registry";
+import { buildersOf, planImages } from "../../components/addons/builds/plan";
+import { releaseNamed } from "../../components/data/recovery/release-named";
+import { SshApi } from "../../components/kubernetes/live/api/ssh";
+import type { Release } from "../../components/releases/schema";
+import { progressOf, removeRecord, writeRecord } from "../../components/releases/upgrade/record";
+import { sameVersions, type Versions } from "../../components/releases/upgrade/versions";
 import { parseImage } from "../../inventory/image-reference";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";

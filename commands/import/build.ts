@@ -1,5 +1,9 @@
 import { join, relative, resolve } from "node:path";
-import { type BuildConfig, defaultDockerfile, isRemoteContext } from "../../components/releases";
+import {
+  type BuildConfig,
+  defaultDockerfile,
+  isRemoteContext,
+} from "../../components/releases/schema/build";
 import type { Project } from "./compose/load";
 import { isRelative, type Service } from "./compose/service";
 import { withoutGaps } from "./compose/variables";

@@ -1,4 +1,4 @@
-import type { ContainerConfig } from "../../components/releases";
+import type { ContainerConfig } from "../../components/releases/schema/container";
 import { isNode, type Site, withRole } from "../../inventory/site";
 import type { Service } from "./compose/service";
 import { imageName, type Member } from "./members";

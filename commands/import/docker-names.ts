@@ -1,4 +1,4 @@
-import type { ContainerConfig } from "../../components/releases";
+import type { ContainerConfig } from "../../components/releases/schema/container";
 import type { Member } from "./members";
 import { type Note, shortList } from "./notes";
 

@@ -1,7 +1,7 @@
-import { isWithin } from "../../components/releases";
+import { workerOf } from "../../components/data/volumes/local";
 import { sharedFilesOf } from "../../components/data/shared-files";
+import { isWithin } from "../../components/releases/containers/containers";
 import type { Site } from "../../inventory/site";
-import { workerOf } from "../../components/data/volumes";
 import { table } from "../table";
 import { isOutside, type OldPlace, workerAt } from "./folders";
 import { type ComposeMount, isShared } from "./mounts";

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { isWithin } from "../../components/releases";
+import { isWithin } from "../../components/releases/containers/containers";
 import { type Site, withRole } from "../../inventory/site";
 import type { ReadPath } from "./compose/files";
 import { isRelative } from "./compose/service";

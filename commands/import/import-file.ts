@@ -1,10 +1,13 @@
 import { basename, dirname, relative, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { layers } from "../../components/layers";
-import { fullName } from "../../components/releases";
+import { fullName } from "../../components/releases/secrets/secrets";
 import type { Edit } from "../../inventory/edit";
+import { isMapping } from "../../inventory/is-mapping";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";
 import { examine, readSite, type Texts } from "../../inventory/read";
+import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import { editInventory, withEdits } from "../edit-inventory";
 import type { CommandContext } from "../run";
@@ -16,7 +19,6 @@ import { containerName, slug } from "./members";
 import { renderFates } from "./fates";
 import type { OldPlace } from "./folders";
 import { type ImportPlan, planImport } from "./plan";
-import { renderAdmissions, renderRelease } from "./render";
 import { renderReport } from "./report";
 
 /** The parsed command line. */
@@ -107,4 +109,40 @@ export function convert(
     fates,
   });
   return { plan, report, admissions: renderAdmissions(plan, site) };
+}
+
+/** The release as plain data, without empty fields. */
+export function renderRelease({ release, pages, reach, secrets, programs }: ImportPlan): object {
+  const isAlone = isDeepStrictEqual(Object.keys(programs), [release]);
+  const given = Object.fromEntries([...secrets.keys()].map((name) => [name, "given"]));
+  return pruned({
+    page: pages.length === 1 ? pages[0] : pages,
+    ...reach,
+    secrets: given,
+    ...(isAlone ? programs[release] : { programs }),
+  });
+}
+
+/** The `networkPolicy.from` of each release that admits more than before. */
+function renderAdmissions({ admissions }: ImportPlan, { releases }: Site): Edit[] {
+  return [...new Set(admissions.map(({ server }) => server))].map((server) => {
+    const former = releases.find(({ name }) => name === server)?.networkPolicy?.from ?? [];
+    const clients = admissions
+      .filter((admission) => admission.server === server)
+      .map(({ client }) => client);
+    return [["releases", server, "networkPolicy", "from"], [...new Set([...former, ...clients])]];
+  });
+}
+
+function pruned(fields: object): object {
+  return Object.fromEntries(
+    Object.entries(fields)
+      .map(
+        ([name, value]: [string, unknown]) =>
+          [name, isMapping(value) ? pruned(value) : value] as const,
+      )
+      .filter(([, value]) =>
+        typeof value === "object" ? Object.keys(value!).length > 0 : value !== undefined,
+      ),
+  );
 }

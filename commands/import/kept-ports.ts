@@ -1,6 +1,6 @@
-import { homeAddress } from "../../components/addons/dns";
-import { entryHostsOf } from "../../components/addons/ports";
-import type { Page } from "../../components/releases";
+import { homeAddress } from "../../components/addons/dns/servers";
+import { entryHostsOf } from "../../components/addons/ports/exposed-ports";
+import type { Page } from "../../components/releases/schema/page";
 import { parseAddress } from "../../inventory/network";
 import type { Site } from "../../inventory/site";
 import { bracketed } from "../../provider/text";

@@ -1,4 +1,4 @@
-import type { ContainerConfig } from "../../components/releases";
+import type { ContainerConfig } from "../../components/releases/schema/container";
 import { serviceFields } from "./compose/service";
 import type { Member } from "./members";
 import { shortList } from "./notes";

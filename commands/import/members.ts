@@ -1,4 +1,4 @@
-import { hostNetwork } from "../../components/releases";
+import { hostNetwork } from "../../components/releases/containers/containers";
 import { labelReason } from "../../inventory/schema/texts";
 import { hasImage, isBuilt, unbuildableReason } from "./build";
 import { refusal } from "./compose/files";

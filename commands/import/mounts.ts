@@ -1,11 +1,8 @@
 import { posix } from "node:path";
-import {
-  claimName,
-  type ContainerConfig,
-  defaultMemoryLimit,
-  isWithin,
-} from "../../components/releases";
 import { sharedFilesOf } from "../../components/data/shared-files";
+import { claimName, isWithin } from "../../components/releases/containers/containers";
+import type { ContainerConfig } from "../../components/releases/schema/container";
+import { defaultMemoryLimit } from "../../components/releases/schema/resources";
 import { type Site, withRole } from "../../inventory/site";
 import type { Project } from "./compose/load";
 import { isPath, isRelative, type Mount, sizeOf } from "./compose/service";

@@ -1,4 +1,4 @@
-import { hostOfPage, type Page } from "../../components/releases";
+import { hostOfPage, type Page } from "../../components/releases/schema/page";
 import type { Site } from "../../inventory/site";
 import type { Variables } from "./environment";
 import { headerLoginOf, isOfHeaderLogin } from "./logins";

@@ -1,22 +1,21 @@
+import { hostNetwork } from "../../components/releases/containers/containers";
 import {
   type ContainerConfig,
   containerDefaults,
-  hostNetwork,
-  type Page,
-  type Reach,
-} from "../../components/releases";
-import { withRole } from "../../inventory/site";
+} from "../../components/releases/schema/container";
+import type { Reach } from "../../components/releases/schema/expose";
+import type { Page } from "../../components/releases/schema/page";
+import { type Site, withRole } from "../../inventory/site";
 import { type BuildArgs, buildConfigOf, isBuilt } from "./build";
 import { keepLocal } from "./databases";
-import { aliasesOf, reportDockerNames, textsOf } from "./docker-names";
+import { aliasesOf, hostPattern, type NamesArgs, reportDockerNames, textsOf } from "./docker-names";
 import { variablesOf } from "./environment";
 import { userOf, workerAt } from "./folders";
 import { planWebPorts, type WebPort } from "./kept-ports";
 import { reportLeftOut } from "./left-out";
 import { reportHeaderLogin } from "./logins";
-import { type Member, membersOf } from "./members";
+import { imageName, type Member, membersOf } from "./members";
 import { type ComposeMount, type Copy, isShared, Mounts, type MountsArgs } from "./mounts";
-import { reportShortNames } from "./nginx";
 import { type Note, shortList } from "./notes";
 import { reportOpenServices } from "./open-services";
 import { reportOwnUrls } from "./own-url";
@@ -26,7 +25,6 @@ import { namedPorts, planReach, type ReachArgs } from "./reach";
 import { readinessOf } from "./readiness";
 import { looksRandom } from "./secrets";
 import { type Admission, planAdmissions } from "./shared-networks";
-import { reportSqlite } from "./sqlite";
 import { isSidecar, withJobs } from "./start-order";
 import { planPages } from "./web-app";
 
@@ -215,4 +213,70 @@ function portsOf(member: Member, programs: ImportPlan["programs"]): (string | nu
     .map(([, port]) => Number(port))
     .filter((port) => !own.includes(`${port}/udp`));
   return [...new Set([...own, ...more])];
+}
+
+/** The variables that Zammad's image hands to nginx's resolver, with their defaults. */
+const zammadBackends = {
+  ZAMMAD_RAILSSERVER_HOST: "zammad-railsserver",
+  ZAMMAD_WEBSOCKET_HOST: "zammad-websocket",
+};
+
+/** nginx's own `resolver` ignores the pod's search domains, so it does not find a container by its short name. */
+function reportShortNames({
+  release,
+  members,
+  texts,
+}: Pick<NamesArgs, "release" | "members" | "texts">): void {
+  const why = "because nginx resolves it without the search domains";
+  for (const member of members) {
+    const own = new Map(texts(member));
+    // The warning about Docker's DNS server has the same advice.
+    const resolving = [...own].filter(([, text]) =>
+      /^[^#\n]*\bresolver\s+(?!\s|127\.0\.0\.11\b).*;/m.test(text),
+    );
+    for (const { name } of members) {
+      const full = `${name}.${release}.svc.cluster.local`;
+      if (member.service.command?.includes("zammad-nginx"))
+        for (const [variable, usual] of Object.entries(zammadBackends))
+          if ((own.get(variable) || usual) === name)
+            member.warn(`${variable} must become ${full}, ${why}`);
+      for (const [place, text] of resolving) {
+        // nginx leaves all other names to the system's resolver, when it starts.
+        const late =
+          text.match(/\bset\s+\$[^;]*|_pass\s[^;]*\$[^;]*|\bserver\s[^;{]*\sresolve\b/g) ?? [];
+        if (
+          late.some(
+            (directive) =>
+              hostPattern(name).test(directive) || directive.split(/[\s"']+/).includes(name),
+          )
+        )
+          member.warn(`in ${place}, ${name} must become ${full}, ${why}`);
+      }
+    }
+  }
+}
+
+/** Images that keep their data in SQLite unless they are given a database server. */
+const usingSqlite =
+  /^(uptime-kuma|vaultwarden|jellyfin|plex|pms-docker|emby(server)?|(son|rad|lid|prowl|baz)arr|home-?assistant|navidrome|audiobookshelf|gitea|forgejo|grafana|n8n|pihole)$/;
+const server = /postgres|mysql|mariadb/;
+
+/** Notes a SQLite database that is now on NFS. Its locking and its write-ahead log are made for local disks. */
+function reportSqlite(
+  { service, note }: Member,
+  { volumes = {}, environment = {} }: ContainerConfig,
+  { site, members }: { readonly site: Site; readonly members: readonly Member[] },
+): void {
+  if (site.nfs === undefined || site.storage !== undefined || site.volumes?.defaultHost) return;
+  const hasServer = members.some((member) => server.test(imageName(member.service)));
+  const hasSqlite =
+    /sqlite/i.test(Object.entries(environment).join()) ||
+    (usingSqlite.test(imageName(service)) && !hasServer);
+  const claims = Object.entries(volumes).filter(
+    ([, volume]) => typeof volume === "string" || volume.size,
+  );
+  if (hasSqlite && claims.length > 0)
+    note(
+      `its SQLite database is now on NFS, which many applications do not support; for a local disk, write \`local: true\` and a \`host\` for ${claims.map(([path]) => path).join(" or ")}`,
+    );
 }

@@ -1,4 +1,4 @@
-import { exposedPorts } from "../../components/addons/ports";
+import { exposedPorts } from "../../components/addons/ports/exposed-ports";
 import type { Site } from "../../inventory/site";
 import { refusal } from "./compose/files";
 import type { Project } from "./compose/load";

@@ -1,10 +1,10 @@
-import { longestStopSeconds } from "../../components/kubernetes";
+import { longestStopSeconds } from "../../components/kubernetes/live/pods/stopping";
+import { capabilityName } from "../../components/releases/containers/capabilities";
 import {
-  capabilityName,
   type ContainerConfig,
   isNamespacedSysctl,
-  unlimited,
-} from "../../components/releases";
+} from "../../components/releases/schema/container";
+import { unlimited } from "../../components/releases/schema/resources";
 import { withoutGaps } from "./compose/variables";
 import type { Member } from "./members";
 import { keepsHostNetwork } from "./ports";

@@ -1,6 +1,7 @@
-import { isWebPort } from "../../components/addons/ports";
-import type { Exposure, Page, Reach } from "../../components/releases";
-import { announcers } from "../../components/addons/service-addresses";
+import { isWebPort } from "../../components/addons/ports/exposed-ports";
+import { announcers } from "../../components/addons/service-addresses/plan";
+import type { Exposure, Reach } from "../../components/releases/schema/expose";
+import type { Page } from "../../components/releases/schema/page";
 import { addressesIn, stemOf } from "../../inventory/address-range";
 import { type Site, withRole } from "../../inventory/site";
 import { refusal } from "./compose/files";

@@ -1,4 +1,4 @@
-import type { ContainerConfig } from "../../components/releases";
+import type { ContainerConfig } from "../../components/releases/schema/container";
 import { labelReason } from "../../inventory/schema/texts";
 import { type Aliases, hostPattern } from "./docker-names";
 import type { Member } from "./members";

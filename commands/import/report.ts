@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { fullName } from "../../components/releases";
+import { fullName } from "../../components/releases/secrets/secrets";
 import { command } from "../../inventory/suggest";
 import { isRelative } from "./compose/service";
 import type { OldPlace } from "./folders";

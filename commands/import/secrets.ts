@@ -1,4 +1,5 @@
-import { mentionOf, privateKey } from "../../components/releases";
+import { mentionOf } from "../../components/releases/secrets/secrets";
+import { privateKey } from "../../components/releases/validate/secrets";
 import { gapsIn, withoutGaps } from "./compose/variables";
 import { slug } from "./members";
 

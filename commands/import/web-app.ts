@@ -1,4 +1,4 @@
-import { isRoutePath, type Page } from "../../components/releases";
+import { isRoutePath, type Page } from "../../components/releases/schema/page";
 import { onOneLine } from "../../inventory/one-line";
 import type { Site } from "../../inventory/site";
 import type { Project } from "./compose/load";

@@ -1,4 +1,4 @@
-import { alertsSchema, secretUrl } from "../../components/addons/monitoring";
+import { alertsSchema, secretUrl } from "../../components/addons/monitoring/alerts-schema";
 import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { InitArgs } from "./arguments";

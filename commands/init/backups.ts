@@ -1,6 +1,6 @@
-import { folderOf, isUrl } from "../../components/data/backups";
 import { size } from "../../components/common/units";
-import { localDirectory } from "../../components/data/volumes";
+import { folderOf, isUrl } from "../../components/data/backups/schema";
+import { localDirectory } from "../../components/data/volumes/live/local-disk";
 import { InventoryError } from "../../inventory/inventory-error";
 import { isPublic } from "../../inventory/network";
 import { isWithin } from "../../inventory/validate/mounts";

@@ -1,5 +1,9 @@
 /** The owner's domain for the web apps, which gives them certificates from Let's Encrypt. */
-import { dnsCredentials, dnsProviderFault, ownedDomainFault } from "../../components/addons/web";
+import {
+  dnsProviderFault,
+  logins as dnsCredentials,
+} from "../../components/addons/web/dns-providers";
+import { ownedDomainFault } from "../../components/addons/web/validate";
 import { UsageError } from "../command-line";
 import type { Dialogue } from "../run";
 import type { InitArgs } from "./arguments";

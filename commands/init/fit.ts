@@ -1,5 +1,6 @@
 /** Whether a machine can carry some roles, by the checks of the preview. */
-import { capacityFaults, memoryFaults, parseCapacity, planHost } from "../../components/host";
+import { capacityFaults, memoryFaults, parseCapacity } from "../../components/host/capacity";
+import { planHost } from "../../components/host/plan";
 import { layers } from "../../components/layers";
 import { examine, siteWithoutHostKeys } from "../../inventory/read";
 import { roles as allRoles } from "../../inventory/schema/host";

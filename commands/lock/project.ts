@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
-import { chartImagesOfStacks } from "../../components/releases";
+import { chartImagesOfStacks } from "../../components/releases/charts/lock";
 import type { Workspace } from "../pulumi-cli";
 import { UsageError } from "../../inventory/usage-error";
 import type { ArtifactRow } from "../../artifacts/catalogue";

@@ -1,4 +1,5 @@
-import { logServerOf, logsUrl } from "../../components/addons/logs";
+import { logServerOf } from "../../components/addons/logs/plan";
+import { logsUrl } from "../../components/addons/logs/render";
 import { type Host, isNode, type Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import type { Script } from "../../provider/kind";

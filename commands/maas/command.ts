@@ -1,6 +1,12 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { maasSection } from "../../components/addons/maas/schema";
+import { layers } from "../../components/layers";
 import { MaasClient } from "../../devices/maas/client";
+import type { MaasSite } from "../../devices/maas/remarks";
+import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
+import { examine, noIncludes, type Texts } from "../../inventory/read";
+import type { Source } from "../../inventory/source";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
 import { passwordsOf } from "../device-passwords";
@@ -10,7 +16,6 @@ import { filesOf, requireOwnSite } from "../site";
 import { editInventory } from "../edit-inventory";
 import { makeHostKey } from "./host-key";
 import { acts, maas, type MaasArgs } from "./maas";
-import { maasSiteOf } from "./site";
 
 const usage = `${command("maas", "[deploy|reset [HOST...]] [--stack STACK] [--yes]")}
 
@@ -53,3 +58,27 @@ export const maasCommand: Command<MaasArgs> = {
     });
   },
 };
+
+/**
+ * The site of an inventory that may still lack roles and host keys, since MaaS is about to give them.
+ * @throws InventoryError with what is wrong in its section `maas`; Error if it has none
+ */
+export function maasSiteOf(texts: Texts): MaasSite {
+  const { source, draft, faults } = examine(layers, texts);
+  const own = faults.filter(({ path }) => /^(site|maas)\b/.test(path));
+  if (own.length > 0) throw new InventoryError(own);
+  const facts = maasSection.facts(sectionOf(source));
+  if (facts === undefined) throw new Error(missingSectionReason(texts));
+  return { name: draft.inventory.site ?? "", maas: facts, hosts: draft.hosts };
+}
+
+function sectionOf({ value }: Source): Parameters<typeof maasSection.facts>[0] {
+  return (value as { maas?: Parameters<typeof maasSection.facts>[0] }).maas;
+}
+
+/** An overlay that moves hosts removes `maas`, so that a twin cannot release the real machines that it copies. */
+function missingSectionReason({ inventory, readIncluded = noIncludes }: Texts): string {
+  return sectionOf(examine(layers, { inventory, readIncluded }).source) === undefined
+    ? `${inventory.file} has no section \`maas\`; add it with the \`url\` of MaaS`
+    : "CROFT_OVERLAY names other hosts than those that MaaS installs; unset it, or use another shell than the lab's";
+}

@@ -1,25 +1,35 @@
 import { loadArtifacts } from "../../artifacts/load";
-import { withBuiltTags } from "../../components/addons/builds";
-import { releaseNamed } from "../../components/data/recovery";
+import { withBuiltTags } from "../../components/addons/builds/tags";
+import type { DataContext } from "../../components/data/lifecycle/context";
+import { releaseNamed } from "../../components/data/recovery/release-named";
+import { SshApi } from "../../components/kubernetes/live/api/ssh";
+import { renderContextOf } from "../../components/releases/artifacts";
+import { chartMetadata } from "../../components/releases/charts/files";
+import { planChart } from "../../components/releases/charts/plan";
+import { imageFaults } from "../../components/releases/containers/images";
+import { planDataPlaces } from "../../components/releases/data/guard";
+import { dataRefusals } from "../../components/releases/data/refusals";
+import { newestRevision } from "../../components/releases/live/record";
+import { renderContainers } from "../../components/releases/render";
+import type { Release } from "../../components/releases/schema";
+import { pullImages } from "../../components/releases/upgrade/images";
+import type { Declared } from "../../components/releases/upgrade/inspect";
+import { phaseOf } from "../../components/releases/upgrade/phase";
+import { imageNodes } from "../../components/releases/upgrade/plan";
+import { progressOf } from "../../components/releases/upgrade/record";
+import { differingKeys, imagesOf, versionsOf } from "../../components/releases/upgrade/versions";
 import {
-  chartMetadata,
-  dataRefusals,
-  imageFaults,
-  imagesOf,
-  planChart,
-  planDataPlaces,
-  type Release,
-  renderContainers,
-  renderContextOf,
-  versionsOf,
-} from "../../components/releases";
-import { guardTarget, releaseTargets, volumeTargets } from "../../components/site/partial-runs";
+  guardTarget,
+  releaseTargets,
+  volumeTargets,
+} from "../../components/site/partial-runs/targets";
+import { withRole } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";
 import { previewOf } from "../engine/pulumi";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
-import { checkVersions } from "./prepare";
 import { runPulumi } from "../pulumi-cli";
 import { dataPlacesIn, exportState } from "../stack-state";
 
@@ -103,4 +113,36 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
         );
     },
   };
+}
+
+/**
+ * Checks that the `pulumi up` of a move is no upgrade, whose backup would look for the data in their old place.
+ * @returns what pulls the release's images on the nodes where it will run
+ * @throws UsageError
+ */
+export async function checkVersions(
+  { name, namespace }: Release,
+  declared: Pick<Declared, "values" | "versions" | "chart">,
+  { site, session, say }: DataContext,
+): Promise<() => Promise<void>> {
+  const named = { release: name, namespace };
+  const cluster = await SshApi.through(session, withRole(site, "control-plane").map(accessOf));
+  const newest = await newestRevision(cluster, named);
+  if (newest === undefined) return () => Promise.resolve();
+  const { values, versions } = declared;
+  const changed = differingKeys(
+    phaseOf(await progressOf(cluster, named), newest).versions,
+    versions,
+  );
+  if (changed.length > 0)
+    throw new UsageError(
+      `Nothing was changed, since the inventory also upgrades ${name}: the image or build of ${changed.join(", ")} differs from what is ` +
+        "installed. Undo that edit, run this again, and upgrade afterwards.",
+    );
+  const upcoming = {
+    ...declared,
+    values: { ...values, logins: newest.config?.["logins"] },
+    known: versions,
+  };
+  return () => pullImages(session, upcoming, imageNodes(site), say);
 }

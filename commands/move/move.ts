@@ -1,23 +1,20 @@
+import { runWatched } from "../../components/data/lifecycle/watchdog";
 import {
   currentLocations,
-  type LeasedRelease,
-  mirror,
   refreshShared,
   requireWritable,
-  routeBetween,
   surveyFolders,
-  refuseUnkeptInRelease,
-  withLease,
-} from "../../components/data/recovery";
-import { runWatched } from "../../components/data/lifecycle";
+} from "../../components/data/recovery/locations";
+import { mirror, routeBetween } from "../../components/data/recovery/rsync";
+import { refuseUnkeptInRelease } from "../../components/data/recovery/unkept";
+import { type LeasedRelease, withLease } from "../../components/data/recovery/with-lease";
 import {
   folderConstants,
-  isClaim,
   type Location,
-  placeAt,
   sharedStorage,
-  siteVolumes,
-} from "../../components/data/volumes";
+} from "../../components/data/volumes/live/folders";
+import { isClaim, siteVolumes } from "../../components/data/volumes/model";
+import { placeAt } from "../../components/data/volumes/places";
 import { accessOf } from "../../provider/access";
 import { shellScripts } from "../../provider/shell-file";
 import { Pool } from "../../provider/ssh/pool";

@@ -1,10 +1,10 @@
-import type { Release } from "../../components/releases";
 import {
   type Folders,
   hasData,
   type Location,
   locationsWithFiles,
-} from "../../components/data/volumes";
+} from "../../components/data/volumes/live/folders";
+import type { Release } from "../../components/releases/schema";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 

@@ -2,11 +2,18 @@ import { loginsOfStacks } from "../registry-logins";
 import { Published } from "../../artifacts/published";
 import { command } from "../../inventory/suggest";
 import { parseStackLine } from "../command-line";
-import { loadVersions, partsNamed, partsOf, showProgress } from "../release-versions";
+import {
+  describeOffers,
+  loadVersions,
+  partsNamed,
+  partsOf,
+  shortName,
+  showProgress,
+} from "../release-versions";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
-import { renderReport, type Report } from "./render";
-import { platformOf, survey } from "./survey";
+import { table } from "../table";
+import { type Finding, platformOf, survey } from "./survey";
 
 const usage = `${command("outdated", "[RELEASE[/CONTAINER]...] [--stack STACK] [--json]")}
 
@@ -54,3 +61,46 @@ export const outdatedCommand: Command<OutdatedArgs> = {
   parse: parseOutdated,
   work: outdated,
 };
+
+/** What `--json` prints. */
+interface Report {
+  readonly versions: readonly Finding[];
+  /** Releases whose chart is in the project. */
+  readonly ownCharts: readonly string[];
+}
+
+export function renderReport({ versions, ownCharts }: Report): string {
+  const rows = versions.flatMap((finding) => {
+    const news = newsOf(finding);
+    return news === "" ? [] : [[finding.name, shortName(finding), finding.current, `-> ${news}`]];
+  });
+  const errors = [...new Set(versions.flatMap(({ error }) => error ?? []))].map((error) => {
+    const names = versions.filter((finding) => finding.error === error).map(({ name }) => name);
+    return `Could not check ${names.join(", ")}: ${error}`;
+  });
+  const uncompared = versions
+    .filter(({ incomparable }) => incomparable)
+    .map(
+      ({ name, current }) =>
+        `Cannot compare ${name}, since no other version has a tag like ${current}; look for newer ones in its release notes`,
+    );
+  return [
+    ...table(rows),
+    ...(rows.length + uncompared.length + errors.length === 0
+      ? ["No newer versions were found."]
+      : []),
+    ...(ownCharts.length > 0
+      ? [`Not checked, since their charts are in the project: ${ownCharts.join(", ")}`]
+      : []),
+    ...uncompared,
+    ...errors,
+  ].join("\n");
+}
+
+function newsOf({ newer, movedTo }: Finding): string {
+  // `update` prefers a newer tag.
+  const isMoveNews = movedTo !== undefined && newer.every(({ caveat }) => caveat !== undefined);
+  return [...(isMoveNews ? ["a new image with this tag"] : []), ...describeOffers(newer)].join(
+    "; ",
+  );
+}

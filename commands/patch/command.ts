@@ -1,4 +1,4 @@
-import { isPresent } from "../../components/site/health";
+import { isPresent } from "../../components/site/health/duties";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { Pool } from "../../provider/ssh/pool";

@@ -3,7 +3,7 @@ import {
   isPresent,
   quorumsOf,
   releasesPausedBy,
-} from "../../components/site/health";
+} from "../../components/site/health/duties";
 import { type Host, isNode, type Site, withRole } from "../../inventory/site";
 import type { Survey } from "./survey";
 

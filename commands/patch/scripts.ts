@@ -1,6 +1,6 @@
-import { rebootScript } from "../../components/site/health";
-import { nodeConstants } from "../../components/kubernetes";
-import { patchLock } from "../../components/storage";
+import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { rebootScript } from "../../components/site/health/services";
+import { patchLock } from "../../components/storage/fencing/places";
 import { shellScripts } from "../../provider/shell-file";
 
 /** Exists on a host from the beginning of its turn until the site is healthy again. It lists what was degraded before. */

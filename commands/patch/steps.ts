@@ -1,17 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  checkHealth,
-  downtimeRisks,
-  type HealthProblem,
-  isPresent,
-  peersOf,
-} from "../../components/site/health";
-import { ceph, planStorage } from "../../components/storage";
-import { changeNode, siteStopSeconds } from "../../components/kubernetes";
+import { refuseUnkeptOnHosts } from "../../components/data/recovery/unkept";
+import { changeNode } from "../../components/kubernetes/live/node/drain";
+import { siteStopSeconds } from "../../components/kubernetes/plan";
+import { checkHealth, type HealthProblem } from "../../components/site/health/check";
+import { downtimeRisks, peersOf } from "../../components/site/health/downtime";
+import { isPresent } from "../../components/site/health/duties";
+import { ceph } from "../../components/storage/live/commands";
+import { planStorage } from "../../components/storage/plan";
 import { type Host, withRole } from "../../inventory/site";
 import { accessOf } from "../../provider/access";
 import { Pool } from "../../provider/ssh/pool";
-import { refuseUnkeptOnHosts } from "../../components/data/recovery";
 import { Probes } from "../../provider/ssh/probes";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";

@@ -1,4 +1,4 @@
-import { type HealthProblem, isBlocking, textsOf } from "../../components/site/health";
+import { type HealthProblem, isBlocking, textsOf } from "../../components/site/health/check";
 import { type Host, isNode } from "../../inventory/site";
 import type { Dialogue } from "../run";
 import type { Turn } from "./plan";

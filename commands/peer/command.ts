@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
-import { resolve } from "node:path";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import { pulumiOutput } from "../pulumi-cli";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
-import { writeFiles } from "./files";
-import { type Outputs, type PeerArgs, planPeer } from "./plan";
+import { type Files, type Outputs, type PeerArgs, planPeer } from "./plan";
 
 const usage = `${command("peer", "NAME [--stack STACK] [--qr] [--no-dns] [--tinc FOLDER] [--ceph FOLDER]")}
 
@@ -78,3 +78,25 @@ export const peerCommand: Command<PeerArgs> = {
     return true;
   },
 };
+
+/**
+ * Replaces these files, for their owner alone, and leaves the folder's others.
+ * @returns their paths @throws UsageError
+ */
+export function writeFiles(folder: string, files: Files): string[] {
+  return Object.entries(files).map(([name, text]) => {
+    const path = join(folder, name);
+    try {
+      mkdirSync(dirname(path), { recursive: true });
+      // An existing file would keep its mode.
+      rmSync(path, { force: true });
+      // tinc runs its hooks.
+      writeFileSync(path, text, { mode: /-(up|down)$/.test(name) ? 0o700 : 0o600, flag: "wx" });
+    } catch (error) {
+      throw new UsageError(
+        `${path} cannot be written (${(error as NodeJS.ErrnoException).code}); name a folder of your own, and copy its files as root`,
+      );
+    }
+    return path;
+  });
+}

@@ -1,4 +1,4 @@
-import { planHost } from "../../components/host";
+import { planHost } from "../../components/host/plan";
 import { layers } from "../../components/layers";
 import type { Host, Role, Site } from "../../inventory/site";
 

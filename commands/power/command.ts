@@ -1,7 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkHealth, downtimeRisks, peersOf } from "../../components/site/health";
-import { refuseUnkeptOnHosts } from "../../components/data/recovery";
-import { changeNode } from "../../components/kubernetes";
+import { holdCommands } from "../../components/addons/power/ceph-flags";
+import { refuseUnkeptOnHosts } from "../../components/data/recovery/unkept";
+import { changeNode } from "../../components/kubernetes/live/node/drain";
+import { checkHealth } from "../../components/site/health/check";
+import { downtimeRisks, peersOf } from "../../components/site/health/downtime";
+import { ceph, until } from "../../components/storage/live/commands";
 import { switchOf } from "../../devices/switches";
 import { withRole } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";
@@ -10,8 +13,7 @@ import { standingOf } from "../../provider/ssh/standing";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
 import { passwordsOf } from "../device-passwords";
 import type { Command } from "../run";
-import { onSite } from "../site";
-import { holdData } from "./ceph";
+import { onSite, type SiteContext } from "../site";
 import { acts, power, type PowerArgs } from "./power";
 
 const usage = `${command("power", "off|on|status|cycle [HOST...] [--stack STACK] [--yes]")}
@@ -76,3 +78,13 @@ export const powerCommand: Command<PowerArgs> = {
     });
   }, onlyReads),
 };
+
+/** Monitors need a while after their hosts have started. */
+const TIMEOUT_SECONDS = 600;
+
+/** Makes Ceph leave all data where they are, or no longer. `pulumi up` takes the flags away as well. */
+export async function holdData(hold: boolean, { site, session }: SiteContext): Promise<void> {
+  const members = withRole(site, "storage").map(accessOf);
+  if (!hold) await until(session, members, TIMEOUT_SECONDS, () => undefined);
+  await ceph(session, members, holdCommands(hold));
+}

@@ -1,4 +1,4 @@
-import { servesData, stagesOf } from "../../components/addons/power";
+import { servesData, stagesOf } from "../../components/addons/power/order";
 import { isNode, type Host, type Site } from "../../inventory/site";
 
 /** What is done at once; the next step waits for its end. */

@@ -1,7 +1,8 @@
-import { interruptionsOf } from "../../components/site/health";
-import { cycle, CYCLE_SECONDS } from "../../components/addons/power";
-import { fencingHosts, pauseFile } from "../../components/storage";
+import { cycle, CYCLE_SECONDS } from "../../components/addons/power/switch";
+import { interruptionsOf } from "../../components/site/health/duties";
 import { listNames } from "../../components/common/units";
+import { pauseFile } from "../../components/storage/fencing/places";
+import { fencingHosts } from "../../components/storage/fencing/plan";
 import type { Host, Site } from "../../inventory/site";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";

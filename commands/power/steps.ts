@@ -1,4 +1,3 @@
-import { type HealthProblem, isBlocking, textsOf } from "../../components/site/health";
 import {
   MAX_POLLS,
   POLL_SECONDS,
@@ -6,7 +5,8 @@ import {
   shutDown,
   type SwitchedHost,
   switchOn,
-} from "../../components/addons/power";
+} from "../../components/addons/power/switch";
+import { type HealthProblem, isBlocking, textsOf } from "../../components/site/health/check";
 import type { Switch } from "../../devices/switches";
 import type { Host } from "../../inventory/site";
 import { accessOf } from "../../provider/access";

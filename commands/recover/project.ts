@@ -10,7 +10,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { failedStateSeries } from "../../components/data/backups";
+import { failedStateSeries } from "../../components/data/backups/live/places";
 import { includedBy } from "../../inventory/include/files";
 import { isTypeScript } from "../../inventory/include/resolve";
 import { printable } from "../../inventory/one-line";

@@ -1,4 +1,4 @@
-import type { BucketFolder } from "../../components/data/backups";
+import type { BucketFolder } from "../../components/data/backups/live/bucket";
 import { shown } from "../../inventory/one-line";
 import { UsageError } from "../command-line";
 import { type Machine, parseMachine } from "../init/arguments";

@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { text } from "node:stream/consumers";
-import { backupConstants, bucketConstants, isUsableState } from "../../components/data/backups";
-import { parseArchives, TIMEOUT_SECONDS } from "../../components/data/recovery";
+import { bucketConstants } from "../../components/data/backups/live/bucket";
+import { backupConstants, isUsableState } from "../../components/data/backups/live/places";
+import { parseArchives, TIMEOUT_SECONDS } from "../../components/data/recovery/archives";
 import type { Script } from "../../provider/kind";
 import { shellScripts } from "../../provider/shell-file";
 import { renderVars } from "../../provider/ssh/script";

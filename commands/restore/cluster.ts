@@ -1,17 +1,18 @@
-import { backupConstants, type HostBackupPlan } from "../../components/data/backups";
-import { nodeConstants } from "../../components/kubernetes";
-import { withRole } from "../../inventory/site";
-import { accessOf } from "../../provider/access";
-import { shellScripts } from "../../provider/shell-file";
+import { backupConstants } from "../../components/data/backups/live/places";
+import type { HostBackupPlan } from "../../components/data/backups/plan";
 import {
   archivesOf,
   chosen,
   lastOf,
   lastWithSnapshot,
   type ReadableArchive,
-  readerVars,
   TIMEOUT_SECONDS,
-} from "../../components/data/recovery";
+} from "../../components/data/recovery/archives";
+import { readerVars } from "../../components/data/recovery/readers";
+import { nodeConstants } from "../../components/kubernetes/live/shell";
+import { withRole } from "../../inventory/site";
+import { accessOf } from "../../provider/access";
+import { shellScripts } from "../../provider/shell-file";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";

@@ -1,15 +1,16 @@
 /** A restore in place must not mix the files of a database from two points in time. */
 import { posix } from "node:path";
-import { databaseAt } from "../../components/data/volumes";
+import { runStep } from "../../components/data/lifecycle/steps";
 import {
-  controlPlane,
   isHostPath,
   type OpenBackup,
   select,
   type Selection,
-} from "../../components/data/recovery";
-import { runStep } from "../../components/data/lifecycle";
-import { dataMountOf, majorOf, type Release } from "../../components/releases";
+} from "../../components/data/recovery/contents";
+import { controlPlane } from "../../components/data/recovery/with-lease";
+import { databaseAt } from "../../components/data/volumes/database-folders";
+import type { Release } from "../../components/releases/schema";
+import { dataMountOf, majorOf } from "../../components/releases/upgrade/postgres/layout";
 import { UsageError } from "../command-line";
 import type { SiteContext } from "../site";
 import { command } from "../../inventory/suggest";

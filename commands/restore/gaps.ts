@@ -1,6 +1,7 @@
 /** What a backup cannot give back: files that it could not read, and files that are damaged in the repository. */
-import { discard, type Restored, type Selection } from "../../components/data/recovery";
 import { counted } from "../../components/common/units";
+import type { Selection } from "../../components/data/recovery/contents";
+import { discard, type Restored } from "../../components/data/recovery/restore";
 import { shown } from "../../inventory/one-line";
 import { command } from "../../inventory/suggest";
 import { quote } from "../../provider/shell-file";

@@ -1,13 +1,9 @@
 import { posix } from "node:path";
-import {
-  backupsOfRelease,
-  chosen,
-  filesOf,
-  openBackup,
-  select,
-  unpackElsewhere,
-} from "../../components/data/recovery";
 import { size } from "../../components/common/units";
+import { chosen } from "../../components/data/recovery/archives";
+import { filesOf, openBackup, select } from "../../components/data/recovery/contents";
+import { backupsOfRelease } from "../../components/data/recovery/repositories";
+import { unpackElsewhere } from "../../components/data/recovery/restore-steps";
 import type { SiteContext } from "../site";
 import { describeGaps, listDamaged } from "./gaps";
 import type { ReleaseArgs } from "./release";

@@ -1,28 +1,33 @@
+import { chosen } from "../../components/data/recovery/archives";
+import { restoreSecrets, secretsIn } from "../../components/data/recovery/chart-secrets";
 import {
-  backupsOfRelease,
-  catchUp,
-  chosen,
+  isHostPath,
+  type OpenBackup,
+  openBackup,
+  select,
+} from "../../components/data/recovery/contents";
+import {
   type Destination,
   destinationOfPath,
   destinationsOf,
+} from "../../components/data/recovery/destinations";
+import { otherOwners } from "../../components/data/recovery/locations";
+import { releaseNamed } from "../../components/data/recovery/release-named";
+import {
+  backupsOfRelease,
+  type RepositoryChoice,
+} from "../../components/data/recovery/repositories";
+import {
+  catchUp,
   exchange,
-  isHostPath,
   isIncremental,
   keepsAdded,
-  type OpenBackup,
-  openBackup,
-  otherOwners,
-  refuseUnkeptInRelease,
-  releaseNamed,
-  type RepositoryChoice,
   type Restored,
-  restoreSecrets,
-  secretsIn,
-  select,
   unpack,
-  withLease,
-} from "../../components/data/recovery";
-import type { Release } from "../../components/releases";
+} from "../../components/data/recovery/restore";
+import { refuseUnkeptInRelease } from "../../components/data/recovery/unkept";
+import { withLease } from "../../components/data/recovery/with-lease";
+import type { Release } from "../../components/releases/schema";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";

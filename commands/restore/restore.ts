@@ -1,5 +1,5 @@
-import { type HostBackupPlan, planBackups } from "../../components/data/backups";
-import { confining } from "../../components/data/lifecycle";
+import { type HostBackupPlan, planBackups } from "../../components/data/backups/plan";
+import { confining } from "../../components/data/lifecycle/confine";
 import {
   type Archive,
   archiveScript,
@@ -7,14 +7,16 @@ import {
   chosen,
   inspectArchive,
   type ReadableArchive,
-  readerVars,
-  releaseArchives,
-  type RepositoryChoice,
-  restoreHostFiles,
   stalePathWarnings,
   TIMEOUT_SECONDS,
-} from "../../components/data/recovery";
-import { writableFoldersOn } from "../../components/data/volumes";
+} from "../../components/data/recovery/archives";
+import { readerVars } from "../../components/data/recovery/readers";
+import {
+  releaseArchives,
+  type RepositoryChoice,
+} from "../../components/data/recovery/repositories";
+import { restoreHostFiles } from "../../components/data/recovery/restore-steps";
+import { writableFoldersOn } from "../../components/data/volumes/writable";
 import { didYouMean } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { shellFile } from "../../provider/shell-file";

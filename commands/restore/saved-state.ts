@@ -1,7 +1,7 @@
 /** Chooses a backup of the state and verifies it in memory, for `recover` and `restore state`. */
 import { posix } from "node:path";
 import { list } from "tar";
-import { type Archive, chosen } from "../../components/data/recovery";
+import { type Archive, chosen } from "../../components/data/recovery/archives";
 import { exportedPassphrase } from "../pulumi-cli";
 import { UsageError } from "../command-line";
 import { type CommandContext, isYes } from "../run";

@@ -3,17 +3,15 @@ import { join } from "node:path";
 import {
   isUsableState,
   passphrase as passphraseFile,
-  planBackups,
-  stateBackupPlan,
-} from "../../components/data/backups";
-import { accessOf } from "../../provider/access";
+} from "../../components/data/backups/live/places";
+import { planBackups, stateBackupPlan } from "../../components/data/backups/plan";
 import {
   archiveScript,
-  openRepository,
   parseArchives,
-  readerVars,
   TIMEOUT_SECONDS,
-} from "../../components/data/recovery";
+} from "../../components/data/recovery/archives";
+import { openRepository, readerVars } from "../../components/data/recovery/readers";
+import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";

@@ -1,5 +1,5 @@
-import { isHostPath, type OpenBackup } from "../../components/data/recovery";
-import type { Release } from "../../components/releases";
+import { isHostPath, type OpenBackup } from "../../components/data/recovery/contents";
+import type { Release } from "../../components/releases/schema";
 import { UsageError } from "../command-line";
 import { type Dialogue, isYes } from "../run";
 

@@ -1,13 +1,13 @@
 import { lockedImage, rowOf } from "../../artifacts/images";
 import type { LockRow } from "../../artifacts/lock";
 import type { ArtifactSources } from "../../artifacts/resolve";
+import type { Release } from "../../components/releases/schema";
+import { isBuiltImage } from "../../components/releases/schema/build";
 import {
   chartVersionKey,
   differingKeys,
-  isBuiltImage,
-  type Release,
   type Versions,
-} from "../../components/releases";
+} from "../../components/releases/upgrade/versions";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
 import { type Site, withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";

@@ -1,12 +1,8 @@
-import {
-  convertScript,
-  dataMountOf,
-  layoutOf,
-  majorOf,
-  type Release,
-  type Versions,
-} from "../../components/releases";
-import { volumeAt } from "../../components/data/volumes";
+import { volumeAt } from "../../components/data/volumes/model";
+import type { Release } from "../../components/releases/schema";
+import { dataMountOf, layoutOf, majorOf } from "../../components/releases/upgrade/postgres/layout";
+import { convertScript } from "../../components/releases/upgrade/postgres/pod";
+import type { Versions } from "../../components/releases/upgrade/versions";
 import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";
 import type { NewLayout } from "../update/write-versions";

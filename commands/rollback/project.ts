@@ -1,5 +1,6 @@
-import { missingBuilds } from "../../components/addons/builds";
-import type { Release, Versions } from "../../components/releases";
+import { missingBuilds } from "../../components/addons/builds/missing";
+import type { Release } from "../../components/releases/schema";
+import type { Versions } from "../../components/releases/upgrade/versions";
 import {
   guardTarget,
   releaseTargets,
@@ -7,7 +8,7 @@ import {
   routeTargets,
   serverTarget,
   volumeTargets,
-} from "../../components/site/partial-runs";
+} from "../../components/site/partial-runs/targets";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";
 import { previewOf } from "../engine/pulumi";

@@ -1,47 +1,45 @@
-import { timeInName, upgradeSuffix } from "../../components/data/backups";
+import { timeInName, upgradeSuffix } from "../../components/data/backups/live/places";
+import { chosen } from "../../components/data/recovery/archives";
+import { openBackup } from "../../components/data/recovery/contents";
+import { releaseNamed } from "../../components/data/recovery/release-named";
 import {
   backupsOfRelease,
-  catchUp,
-  chosen,
-  type LeasedRelease,
-  newerFiles,
-  openBackup,
-  refuseUnkeptInRelease,
-  releaseNamed,
   type RepositoryChoice,
   type StoredBackup,
-  unpack,
-  withLease,
-} from "../../components/data/recovery";
-import { SshApi } from "../../components/kubernetes";
+} from "../../components/data/recovery/repositories";
+import { catchUp, newerFiles, unpack } from "../../components/data/recovery/restore";
+import { refuseUnkeptInRelease } from "../../components/data/recovery/unkept";
+import { type LeasedRelease, withLease } from "../../components/data/recovery/with-lease";
+import { SshApi } from "../../components/kubernetes/live/api/ssh";
+import { counted, duration, size } from "../../components/common/units";
+import { newestRevision } from "../../components/releases/live/record";
 import {
   awaitWebApps,
-  backendsOf,
   describeResponse,
-  describeVersions,
-  halfRestored,
-  imageNodes,
   isAnswer,
-  isUpgrading,
-  newestRevision,
-  phaseOf,
+} from "../../components/releases/readiness/web-apps";
+import type { Release } from "../../components/releases/schema";
+import { pullImages } from "../../components/releases/upgrade/images";
+import { isUpgrading, phaseOf } from "../../components/releases/upgrade/phase";
+import { backendsOf, imageNodes } from "../../components/releases/upgrade/plan";
+import {
+  halfRestored,
   progressOf,
-  pullImages,
-  type Release,
   removeRecord,
-  sameVersions,
-  type Versions,
   versionsIn,
   writeRecord,
-} from "../../components/releases";
-import { counted, duration, size } from "../../components/common/units";
+} from "../../components/releases/upgrade/record";
+import {
+  describeVersions,
+  sameVersions,
+  type Versions,
+} from "../../components/releases/upgrade/versions";
 import { withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import { acceptsDamage, describeGaps } from "../restore/gaps";
-import type { RestorePlan } from "../restore/release";
-import { planRestore } from "../restore/release";
+import { planRestore, type RestorePlan } from "../restore/release";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { type PathChoice, pathsToRestore } from "./paths";

@@ -3,21 +3,21 @@ import { readImage } from "../../artifacts/image-config";
 import { rowOf } from "../../artifacts/images";
 import { loadArtifacts } from "../../artifacts/load";
 import type { LockRow } from "../../artifacts/lock";
-import { loginsOfStacks } from "../registry-logins";
-import { Published } from "../../artifacts/published";
-import { withBuiltTags } from "../../components/addons/builds";
+import { withBuiltTags } from "../../components/addons/builds/tags";
+import { renderContextOf } from "../../components/releases/artifacts";
+import { chartMetadata } from "../../components/releases/charts/files";
+import { renderContainers } from "../../components/releases/render";
+import type { Release } from "../../components/releases/schema";
+import { isBuiltImage } from "../../components/releases/schema/build";
 import {
-  chartMetadata,
   chartVersionKey,
   differingKeys,
   imagesOf,
-  isBuiltImage,
-  type Release,
-  renderContainers,
-  renderContextOf,
   type Versions,
   versionsOf,
-} from "../../components/releases";
+} from "../../components/releases/upgrade/versions";
+import { loginsOfStacks } from "../registry-logins";
+import { Published } from "../../artifacts/published";
 import { parseImage } from "../../inventory/image-reference";
 import { withRole } from "../../inventory/site";
 import { partsOf } from "../release-versions";

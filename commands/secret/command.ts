@@ -1,8 +1,12 @@
 import { isUtf8 } from "node:buffer";
 import { buffer } from "node:stream/consumers";
-import { passwordSetting } from "../../components/addons/registries";
-import { generatedSecret, secretSettings, seedSetting } from "../../components/releases";
-import { userPasswordSetting } from "../../components/addons/web";
+import { passwordSetting } from "../../components/addons/registries/schema";
+import { userPasswordSetting } from "../../components/addons/web/access-schema";
+import {
+  generatedSecret,
+  secretSettings,
+  seedSetting,
+} from "../../components/releases/secrets/secrets";
 import { stackSecrets } from "../../components/site/prerequisites";
 import { readStackSecret } from "../pulumi-cli";
 import type { Site } from "../../inventory/site";

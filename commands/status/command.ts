@@ -1,13 +1,20 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { askHosts } from "../../components/site/health";
+import {
+  type HostAnswers,
+  type Probe,
+  type Questions,
+  type Survey,
+  TIMEOUT_SECONDS,
+} from "../../components/common/health-topic";
+import { askHosts } from "../../components/site/health/survey";
+import type { Host } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import { examineReleases } from "../examine-releases";
 import type { Command, CommandContext } from "../run";
 import { siteOfStack } from "../site";
 import { renderReport } from "./render";
-import { repeatTimeouts } from "./repeat";
-import { failingReleases, planQuestions, type Report, reportOf } from "./report";
+import { failingReleases, planQuestions, type Report, reportOf, timeoutsOf } from "./report";
 
 const WATCH_SECONDS = 30;
 const CLEAR_SCREEN = "\x1b[H\x1b[2J";
@@ -83,3 +90,44 @@ export const statusCommand: Command<StatusArgs> = {
       pause: (seconds) => sleep(seconds * 1000),
     }),
 };
+
+type Ask = (
+  hosts: readonly Host[],
+  questionsOf: (host: Host) => Questions,
+  seconds: number,
+) => Promise<Pick<Survey, "answered">>;
+
+/**
+ * After one timeout, it is unknown whether something is down or only busy. So these probes run again, without the load of the
+ * others and with twice the time.
+ * @returns the survey with their second answers
+ */
+export async function repeatTimeouts(survey: Survey, ask: Ask): Promise<Survey> {
+  const probes = timeoutsOf(survey);
+  if (probes.length === 0) return survey;
+  const probesOf = (host: Host) => probes.filter((probe) => probe.host === host);
+  const questionsOf = (host: Host) => {
+    const all = planQuestions(survey.site, host);
+    return Object.fromEntries(probesOf(host).map(({ question }) => [question, all[question]!]));
+  };
+  const hosts = [...new Set(probes.map(({ host }) => host))];
+  const repeated = await ask(hosts, questionsOf, 2 * TIMEOUT_SECONDS);
+  const answered = survey.answered.map((first) => {
+    const second = repeated.answered.find(({ host }) => host === first.host);
+    return second ? merged(first, second, probesOf(first.host)) : first;
+  });
+  return { ...survey, answered };
+}
+
+function merged(first: HostAnswers, second: HostAnswers, probes: readonly Probe[]): HostAnswers {
+  const answers = { ...first.answers };
+  for (const { question, fact } of probes) {
+    const answer = second.answers[question];
+    if (answer === undefined) continue;
+    answers[question] =
+      fact === undefined
+        ? answer
+        : { ...answer, facts: { ...answers[question]?.facts, [fact]: answer.facts[fact] ?? "" } };
+  }
+  return { ...first, answers, between: [first.between[0], second.between[1]] };
+}

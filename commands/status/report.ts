@@ -1,4 +1,4 @@
-import { receiverNotes } from "../../components/addons/monitoring";
+import { receiverNotes } from "../../components/addons/monitoring/health";
 import {
   appliesTo,
   askedFor,
@@ -11,8 +11,8 @@ import {
   verdictOf,
 } from "../../components/common/health-topic";
 import { planExposure } from "../../components/site/exposure";
-import { statusTopics } from "../../components/site/health";
 import type { Exposure } from "../../components/outputs";
+import { statusTopics } from "../../components/site/health/check";
 import type { Host, Site } from "../../inventory/site";
 import { findHazards, hazardsProbe } from "./hazards/hazards";
 import {

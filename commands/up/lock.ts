@@ -1,12 +1,10 @@
 import { existsSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { loadArtifacts } from "../../artifacts/load";
-import {
-  alteredChartFaults,
-  missingHelm,
-  unlockedImages,
-  withRenderedCharts,
-} from "../../components/releases";
+import { alteredChartFaults } from "../../components/releases/charts/files";
+import { missingHelm } from "../../components/releases/charts/helm";
+import { unlockedImages } from "../../components/releases/charts/images";
+import { withRenderedCharts } from "../../components/releases/charts/prerender";
 import { lockFaults } from "../../components/site/prerequisites";
 import { lockProject } from "../lock/project";
 import { defaults } from "../../inventory/defaults";

@@ -1,12 +1,14 @@
 /** What a run for some releases concerns, and when it is refused. */
-import { releaseNamed } from "../../components/data/recovery";
+import { releaseNamed } from "../../components/data/recovery/release-named";
 import {
   type Fingerprints,
-  ownTargets,
   planFingerprints,
+} from "../../components/site/partial-runs/fingerprints";
+import {
+  ownTargets,
   releaseOfResource,
   sharedTargets,
-} from "../../components/site/partial-runs";
+} from "../../components/site/partial-runs/targets";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";

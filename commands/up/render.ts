@@ -1,7 +1,10 @@
 import { posix } from "node:path";
-import { folderAt, planBackups, planCopy, stateBackupPlan } from "../../components/data/backups";
-import { planDns } from "../../components/addons/dns";
-import { certificateFingerprint, type Route } from "../../components/addons/web";
+import { planDns } from "../../components/addons/dns/plan";
+import type { Route } from "../../components/addons/web/plan";
+import { certificateFingerprint } from "../../components/addons/web/render-start-page";
+import { folderAt } from "../../components/data/backups/live/places";
+import { planBackups, stateBackupPlan } from "../../components/data/backups/plan";
+import { planCopy } from "../../components/data/backups/plan-copy";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { bracketed } from "../../provider/text";

@@ -1,4 +1,4 @@
-import { runningRoutes, webAppRoutes } from "../../components/addons/web";
+import { runningRoutes, webAppRoutes } from "../../components/addons/web/plan";
 import { testNewReceivers } from "../alert/command";
 import { readingSite } from "../site";
 import { exportState } from "../stack-state";

@@ -1,19 +1,24 @@
 import { randomBytes } from "node:crypto";
-import {
-  receiverSettings,
-  secretKindOf,
-  secretReceivers,
-} from "../../components/addons/monitoring";
-import { secretSettings, seedSetting } from "../../components/releases";
-import { upsPasswordSetting } from "../../components/addons/ups";
-import { missingDnsVariables } from "../../components/addons/web";
-import type { Site } from "../../inventory/site";
+import { receiverSettings } from "../../components/addons/monitoring/alerts-schema";
+import { secretKindOf, secretReceivers } from "../../components/addons/monitoring/receivers";
+import { upsPasswordSetting } from "../../components/addons/ups/schema";
+import { missingDnsVariables } from "../../components/addons/web/plan";
+import { stackFileAdvice } from "../../components/common/secrets";
+import { presentServers } from "../../components/data/backups/plan";
+import { findLocalFolders, locationsWithFiles } from "../../components/data/volumes/live/folders";
+import { isClaim, volumesOf } from "../../components/data/volumes/model";
+import { generatedSecretsOf, planDataUsers } from "../../components/releases/data/mounts";
+import { secretSettings, seedSetting } from "../../components/releases/secrets/secrets";
+import { type Site, withRole } from "../../inventory/site";
+import { command } from "../../inventory/suggest";
+import { accessOf } from "../../provider/access";
 import type { Reader } from "../../provider/kind";
+import { UsageError } from "../command-line";
 import { hasPassphrase } from "../pulumi-cli";
 import type { CommandContext } from "../run";
+import { dataPlacesIn, resourcesIn } from "../stack-state";
 import { stateKeyPrefix, stateKeySetting } from "../state-authentication";
 import { storeSecrets } from "../store-secrets";
-import { backupSetting, refuseLostSecrets } from "./lost-secrets";
 import { renderRecoveryNote } from "./render";
 import { readContents, type StackContents } from "./stack";
 
@@ -95,4 +100,77 @@ export async function ensureSecrets(
       : []),
   ];
   return notes.length === 0 ? [] : ["", ...notes, ""];
+}
+
+const backupSetting = "backupPassphrase";
+
+const FIND_REPOSITORY =
+  'for config in "$folder"/*/config; do [ ! -f "$config" ] || fact found yes; done';
+
+/**
+ * @param missing the secrets that are about to be generated
+ * @param state as exported
+ * @throws UsageError if backups or volumes depend on one of them
+ */
+async function refuseLostSecrets(
+  stack: string,
+  site: Site,
+  missing: readonly string[],
+  state: string,
+  reader: Reader,
+): Promise<void> {
+  const lasting = missing.filter((name) => name === backupSetting || name === seedSetting);
+  if (lasting.length === 0) return;
+  const resources = resourcesIn(state);
+  const hasBackups = resources.some(({ type }) => type.endsWith(":HostBackup"));
+  // The engine gives the provider all of Croft's configuration, and keeps that in the state.
+  const config = resources.find(({ type }) => type === "pulumi:providers:croft")?.inputs ?? {};
+  const dependantOf = async (name: string) => {
+    if (name in config || (name === backupSetting && hasBackups)) return "the site runs with it";
+    const volume = name === seedSetting ? await oldVolume(site, state, reader) : undefined;
+    return volume ?? (hasBackups ? undefined : oldBackups(site, reader));
+  };
+  const lost: string[] = [];
+  for (const name of lasting) {
+    const dependant = await dependantOf(name);
+    if (dependant !== undefined)
+      lost.push(
+        `Pulumi.${stack}.yaml has no ${name}, and Croft generates no new one, since ${dependant}.`,
+      );
+  }
+  if (lost.length === 0) return;
+  const advice = [
+    stackFileAdvice(stack),
+    ...(lasting.includes(backupSetting)
+      ? [
+          `\`${command("secret", `set ${backupSetting}`)}\` takes the passphrase that you wrote down.`,
+        ]
+      : []),
+    "To begin without the old data, move them away, or see docs/recovery.md#the-stack-file-is-lost",
+  ];
+  throw new UsageError([...lost, advice.join(" ")].join("\n"));
+}
+
+/** Of a release with generated secrets that the state does not know, as after a `destroy`. */
+async function oldVolume(site: Site, state: string, reader: Reader): Promise<string | undefined> {
+  const known = dataPlacesIn(state)?.namespaces ?? {};
+  const volumes = planDataUsers(site)
+    .filter((user) => !(user.release.name in known) && generatedSecretsOf(site, user).length > 0)
+    .flatMap(({ release }) => volumesOf(site, release).filter(isClaim));
+  if (volumes.length === 0) return undefined;
+  const folders = await findLocalFolders(reader, withRole(site, "worker").map(accessOf));
+  const found = volumes.find(({ claim }) => locationsWithFiles(folders, claim).length > 0);
+  return found && `the volume ${found.claim} has data from an earlier run`;
+}
+
+async function oldBackups(site: Site, reader: Reader): Promise<string | undefined> {
+  const to = site.backups?.to;
+  const [server] = presentServers(site);
+  if (server === undefined || to === undefined || !("folder" in to)) return undefined;
+  const { folder } = to;
+  const { facts } = await reader.probe(accessOf(server), {
+    text: FIND_REPOSITORY,
+    vars: { folder },
+  });
+  return facts["found"] && `${server.name}:${folder} has backups from an earlier run`;
 }

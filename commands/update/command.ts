@@ -1,3 +1,17 @@
+import { withChartImages } from "../../artifacts/chart-images";
+import { readImage } from "../../artifacts/image-config";
+import { needsDump } from "../../artifacts/newer";
+import { missingHelm } from "../../components/releases/charts/helm";
+import { chartImages } from "../../components/releases/charts/images";
+import { withRenderedCharts } from "../../components/releases/charts/prerender";
+import { describeFailure } from "../../components/releases/charts/validate";
+import {
+  conversionGuide,
+  dataMountOf,
+  folderOf,
+  layoutOf,
+  majorOf,
+} from "../../components/releases/upgrade/postgres/layout";
 import { loginsOfStacks } from "../registry-logins";
 import { Published } from "../../artifacts/published";
 import { inventoriesOf, statedIn, versionsOf } from "../../artifacts/stated";
@@ -5,7 +19,7 @@ import { withCause } from "../../artifacts/upstream";
 import { type ImageReference, isTag } from "../../inventory/image-reference";
 import { shown } from "../../inventory/one-line";
 import { inventoryOf } from "../../inventory/project";
-import { chartVersionPattern } from "../../inventory/published-chart";
+import { chartFile, chartVersionPattern } from "../../inventory/published-chart";
 import { type Site, withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
@@ -19,12 +33,10 @@ import {
 } from "../release-versions";
 import type { Command, CommandContext } from "../run";
 import { filesOf } from "../site";
-import { withRenderedImages } from "./chart-images";
 import { type Choice, choose, type Wish } from "./choose";
 import { consequencesOf } from "./consequences";
-import { lockChoice, type Locked } from "./lock-choice";
-import { writeVersions } from "./write-versions";
-import { planLayout } from "./postgres";
+import { lockChoice, type Locked, type Locking } from "./lock-choice";
+import { type NewLayout, type NewVersion, writeVersions } from "./write-versions";
 
 const usage = `${command("update", "RELEASE[/CONTAINER]... [--stack STACK] [--major | --to VERSION]")}
 
@@ -157,3 +169,58 @@ export const updateCommand: Command<UpdateArgs> = {
   parse: parseUpdate,
   work: update,
 };
+
+/** Adds the rows of the images that a chart's new version renders. */
+async function withRenderedImages(
+  locked: Locked,
+  site: Site,
+  { project, sources, registries, architectures }: Locking,
+): Promise<Locked> {
+  const { version } = locked;
+  if (!("chart" in version)) return locked;
+  const releases = site.releases.map((release) =>
+    release.name === version.release ? { ...release, chart: chartFile(version.chart) } : release,
+  );
+  const release = withRenderedCharts({ ...site, releases }, project).releases.find(
+    ({ name }) => name === version.release,
+  )!;
+  const { failure } = release.rendering ?? {};
+  // The preview says how to get Helm.
+  if (failure === missingHelm) return locked;
+  if (failure !== undefined) return { ...locked, notes: [describeFailure(failure)] };
+  const images = chartImages(release).map(({ reference }) => ({ ...reference, architectures }));
+  const { rows, warnings } = await withChartImages(
+    [],
+    sources.lock,
+    { images, failures: [] },
+    (...image) => readImage(registries, ...image),
+  );
+  return { version, rows: [...locked.rows, ...rows], notes: warnings };
+}
+
+/** What else another major version of PostgreSQL needs in the inventory, and what to say about it. */
+function planLayout(
+  site: Site,
+  part: ReleasePart,
+  version: NewVersion,
+): { edit?: NewLayout; notes: string[] } {
+  if (!("image" in version) || !needsDump(part, version.image.tag)) return { notes: [] };
+  const { release, container } = version;
+  const { programs } = site.releases.find(({ name }) => name === release)!;
+  const { image, environment, volumes } = programs!.find(({ name }) => name === container)!;
+  const [old = Infinity, next = 0] = [majorOf(image), majorOf(version.image)];
+  const found = old < next && dataMountOf(old, environment, volumes);
+  if (!found || found.folder === undefined)
+    return {
+      notes: [
+        `warning: another major version of PostgreSQL cannot open the present data; before \`${command("up")}\`, see ${conversionGuide}`,
+      ],
+    };
+  const layout = layoutOf(next, found.mount.mountPath, folderOf(next));
+  const notes = [
+    ...(layout.to === layout.from ? [] : [`its volume is now mounted at ${layout.to}`]),
+    ...(layout.pgdata ? [`PGDATA is now ${layout.pgdata}`] : []),
+    `\`${command("up")}\` converts its data, and \`${command("drill", release)}\` rehearses that`,
+  ];
+  return { edit: { release, container, layout }, notes };
+}

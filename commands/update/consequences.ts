@@ -1,5 +1,5 @@
 import type { ArtifactSources } from "../../artifacts/resolve";
-import { imageFaults, imageWarnings } from "../../components/releases";
+import { imageFaults, imageWarnings } from "../../components/releases/containers/images";
 import { taggedImage } from "../../inventory/image-reference";
 import type { Site } from "../../inventory/site";
 import type { Locked } from "./lock-choice";

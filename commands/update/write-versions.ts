@@ -1,7 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { type LockRow, parseLock, renderLock, rowKey } from "../../artifacts/lock";
+import { without } from "../../components/kubernetes/live/api/fields";
 import { layers } from "../../components/layers";
+import { claimName } from "../../components/releases/containers/containers";
+import type { Layout } from "../../components/releases/upgrade/postgres/layout";
 import { type Edit, rewrite, withValues } from "../../inventory/edit";
 import { type Path, pathText } from "../../inventory/fault";
 import { type ImageReference, parseImage } from "../../inventory/image-reference";
@@ -13,8 +16,6 @@ import { projectFolder } from "../../inventory/project";
 import type { PublishedChart } from "../../inventory/published-chart";
 import { examine, noIncludes, siteWithoutHostKeys } from "../../inventory/read";
 import { type SourceText, valueAt } from "../../inventory/source";
-import { without } from "../../components/kubernetes";
-import { claimName, type Layout } from "../../components/releases";
 import { editedInventory } from "../edit-inventory";
 
 /** Where a container of PostgreSQL is to find its data. */

@@ -11,8 +11,8 @@ import { layers } from "../layers";
 import { switchingOf } from "../addons/power/switching";
 import type { Secrets } from "../common/secrets";
 import { renderFirewall } from "./firewall";
-import { renderWatchdog, watchdogUnit } from "./firewall-watchdog";
 import { Firewall } from "./kinds/firewall/resource";
+import { table, unit } from "./kinds/firewall/shell";
 import { Kernel } from "./kinds/kernel/resource";
 import { Machine } from "./kinds/machine/resource";
 import { NoSwap } from "./kinds/swap/resource";
@@ -131,4 +131,31 @@ function anyVersion(packages: readonly string[]): Record<string, string> {
 export interface HostPartArgs {
   readonly host: ManagedHost;
   readonly artifacts: ArtifactSources;
+}
+
+const watchdogUnit = "croft-firewall-watchdog.service";
+
+/**
+ * Loads the firewall again after `nft flush ruleset`, which every start, reload and stop of nftables.service runs. A firewall
+ * whose unit was stopped stays off.
+ *
+ * @param ruleUnits those whose rules are then gone too
+ */
+function renderWatchdog(ruleUnits: readonly string[]): string {
+  const repair = [
+    `systemctl --quiet is-active ${unit}`,
+    `systemctl reload ${unit}`,
+    ...ruleUnits.map((other) => `systemctl --no-block try-restart ${other}`),
+  ].join(" && ");
+  return `[Unit]
+Description=Croft: restores the firewall after its rules were flushed
+After=${unit}
+
+[Service]
+ExecStart=/bin/sh -c 'while sleep 3; do nft list table ${table} >/dev/null 2>&1 || { ${repair}; }; done'
+Restart=always
+
+[Install]
+WantedBy=multi-user.target
+`;
 }

@@ -3,7 +3,7 @@ import * as tls from "@pulumi/tls";
 import { authorityLifetime, leafLifetime, warnOfExpiry } from "./certificate-lifetimes";
 import { renderApiServerFiles } from "./hardening";
 import type { Authorities } from "./live/node/files";
-import { knownInPreview, type SigningRequest } from "./preview-certificate";
+import { loadX509, signerOf } from "./signing";
 
 /** kubeadm's names for them. @see kubernetes.io, "PKI certificates and requirements" */
 const commonNames = { ca: "kubernetes", etcd: "etcd-ca", "front-proxy": "front-proxy-ca" } as const;
@@ -133,4 +133,49 @@ interface Authority {
   readonly key: pulumi.Output<string>;
   readonly certPem: pulumi.Output<string>;
   readonly resource: tls.SelfSignedCert;
+}
+
+/** What a client certificate is issued from, all PEM. The CA's key is ECDSA on P-256. */
+interface SigningRequest {
+  readonly certRequestPem: string;
+  readonly caPrivateKeyPem: string;
+  readonly caCertPem: string;
+}
+
+/**
+ * A client certificate that is known even in the preview of its renewal, where a substitute takes its place. With an unknown
+ * kubeconfig, the engine does not configure the Kubernetes provider. It then shows an update of nearly every object and release,
+ * and Croft's own checks cannot read the cluster. The substitute is never stored, and stays unknown as long as the CA is.
+ */
+function knownInPreview(
+  certificate: pulumi.Output<string>,
+  request: pulumi.Output<SigningRequest>,
+): pulumi.Output<string> {
+  if (!pulumi.runtime.isDryRun()) return certificate;
+  return pulumi
+    .output(isKnown(certificate))
+    .apply((known) => (known ? certificate : request.apply(issueSubstitute)));
+}
+
+/** The SDK skips `apply` for an unknown value, and can tell whether the result is secret only after that. */
+async function isKnown(output: pulumi.Output<unknown>): Promise<boolean> {
+  let applied = false;
+  await pulumi.isSecret(output.apply(() => (applied = true)));
+  return applied;
+}
+
+async function issueSubstitute(pems: SigningRequest): Promise<string> {
+  const x509 = await loadX509();
+  const request = new x509.Pkcs10CertificateRequest(pems.certRequestPem);
+  const ca = new x509.X509Certificate(pems.caCertPem);
+  const certificate = await x509.X509CertificateGenerator.create({
+    subject: request.subjectName,
+    publicKey: request.publicKey,
+    issuer: ca.subjectName,
+    notBefore: ca.notBefore,
+    notAfter: ca.notAfter,
+    extensions: [new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.clientAuth])],
+    ...(await signerOf(pems.caPrivateKeyPem)),
+  });
+  return certificate.toString("pem");
 }

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { isMapping } from "../../inventory/is-mapping";
 import {
   chartFile,
   chartVersionPattern,
@@ -22,7 +23,6 @@ import { container, containerFields } from "./schema/container";
 import { numberOrText, secondsOf } from "./schema/quantities";
 import { exposeFields, type Reach, reachOf } from "./schema/expose";
 import { type NetworkPolicyConfig, networkPolicyField } from "./schema/network-policy";
-import { withoutNullsInLists } from "./schema/nulls";
 import { type Page, pageField, pagesOf } from "./schema/page";
 
 export interface Release extends Reach, ChartSettings {
@@ -205,6 +205,21 @@ function chartOf(url: string, version: string | undefined): Pick<Release, "chart
   if (version === undefined) return { chart: url };
   const published = { url, version };
   return { chart: chartFile(published), published };
+}
+
+/**
+ * Helm's values without the keys that are null inside a list. Pulumi's plugin panics on one when the list changes. Helm replaces a list
+ * whole, so unlike a null elsewhere, it deletes no default of the chart.
+ * @see pulumi-kubernetes, issue 4734
+ */
+function withoutNullsInLists<Value>(value: Value, isInList = false): Value {
+  if (Array.isArray(value))
+    return value.map((item: unknown) => withoutNullsInLists(item, true)) as Value;
+  if (!isMapping(value)) return value;
+  const entries = Object.entries(value)
+    .filter(([, inner]) => inner !== null || !isInList)
+    .map(([key, inner]) => [key, withoutNullsInLists(inner, isInList)]);
+  return Object.fromEntries(entries) as Value;
 }
 
 declare module "#inventory/sections" {

@@ -1,13 +1,14 @@
+import { relativePath } from "../../inventory/schema/texts";
 import { type Listener, tcp } from "../../inventory/validate/contract";
+import { mountReason } from "../../inventory/validate/mounts";
+import { isClosedToCeph } from "../../inventory/validate/ports";
 import { rolesAdvice, roleWithoutSection } from "../../inventory/validate/roles";
 import type { Draft, DraftHost } from "../../inventory/draft";
 import type { Finding } from "../../inventory/fault";
 import { shown } from "../../inventory/one-line";
 import { didYouMean } from "../../inventory/suggest";
-import { filesystemFindings } from "./validate-filesystem";
-import { tiebreakerOf } from "./monitors";
+import { stores, tiebreakerOf } from "./monitors";
 import { objectsPort } from "./objects";
-import { tiebreakerFindings } from "./validate-tiebreaker";
 import { virtualDiskFindings } from "./validate-virtual-disks";
 import { defaults, exampleVersion } from "./schema";
 
@@ -156,4 +157,57 @@ function userFindings({ inventory, isRefused }: Draft): Finding[] {
     if (name === undefined || users.indexOf(name) === index) return [];
     return [{ path: [...path, index], reason: `${name} is listed twice; remove one` }];
   });
+}
+
+function tiebreakerFindings({ inventory, hosts, rolesKnown }: Draft): Finding[] {
+  const name = inventory.storage?.tiebreaker;
+  if (typeof name !== "string" || !rolesKnown || tiebreakerOf(hosts, inventory.storage)) return [];
+  const path = ["storage", "tiebreaker"];
+  if (hosts.filter(stores).length !== 2)
+    return [{ path, reason: "is only for sites with two storage hosts; remove it" }];
+  const host = hosts.find((host) => host.name === name);
+  const fault =
+    host === undefined
+      ? `there is no host ${name}`
+      : isClosedToCeph(host)
+        ? `Ceph connects by SSH on port 22 only, and ${name} has ${host.port}`
+        : `${name} has a monitor already, as a storage host`;
+  const other = tiebreakerOf(hosts, {});
+  return [
+    { path, reason: `${fault}; ${other ? `write \`tiebreaker: ${other.name}\`` : "remove it"}` },
+  ];
+}
+
+/** The filesystem hides nothing where it is mounted, and its directories have valid names. */
+function filesystemFindings(draft: Draft): Finding[] {
+  return [...mountFindings(draft), ...directoryFindings(draft)];
+}
+
+function mountFindings({ inventory, hosts }: Draft): Finding[] {
+  const mountPoint = inventory.storage?.filesystem?.mountPoint;
+  const reason = mountPoint === undefined ? undefined : mountReason(mountPoint, hosts);
+  return reason === undefined ? [] : [{ path: ["storage", "filesystem", "mountPoint"], reason }];
+}
+
+function directoryFindings({ inventory }: Draft): Finding[] {
+  const directories = Object.keys(inventory.storage?.filesystem?.directories ?? {});
+  return directories.flatMap((directory) => {
+    const reason =
+      relativePath.safeParse(directory).error?.issues[0]?.message ?? componentReason(directory);
+    if (reason === undefined) return [];
+    return [{ path: ["storage", "filesystem", "directories", directory], reason }];
+  });
+}
+
+/** Maximum length of a file name on Linux, in bytes. */
+const longestName = 255;
+
+function componentReason(directory: string): string | undefined {
+  const names = directory.split("/");
+  if (names.includes(".snap"))
+    return `${shown(directory)} is where CephFS shows snapshots, so it cannot be created; choose another name`;
+  const bytes = Math.max(...names.map((name) => Buffer.byteLength(name)));
+  return bytes > longestName
+    ? `has a name of ${bytes} bytes, but filesystems allow only ${longestName}; shorten it`
+    : undefined;
 }

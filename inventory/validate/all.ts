@@ -1,10 +1,14 @@
 import type { Draft } from "../draft";
 import type { Finding } from "../fault";
 import { addressFindings } from "./addresses";
-import { classFindings } from "./classes";
+import {
+  classFindings,
+  facingFindings,
+  hostFindings,
+  hostKeyFindings,
+  sharedKeyFindings,
+} from "./hosts";
 import type { ValidationContext } from "./contract";
-import { facingFindings } from "./facing";
-import { hostFindings, hostKeyFindings, sharedKeyFindings } from "./hosts";
 import { jumpFindings } from "./jumps";
 import { nameFindings } from "./names";
 import { networkFindings } from "./networks";

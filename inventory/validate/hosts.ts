@@ -1,7 +1,9 @@
 import type { Draft, DraftHost } from "../draft";
 import { type Finding, type Path, pathText } from "../fault";
+import { isPrivate, isPublic } from "../network";
 import { onOneLine, shown } from "../one-line";
 import { labelLike } from "../schema/texts";
+import { ownValue } from "../source";
 import { command, didYouMean } from "../suggest";
 import { inWrittenOrder } from "./order";
 
@@ -92,4 +94,73 @@ export function sharedKeyFindings(
       },
     ];
   });
+}
+
+/** A host with a public address must say whether it needs a firewall: the default is none, which would leave it open. */
+export function facingFindings({ hosts, inventory, isRefused }: Draft): Finding[] {
+  const atHome = hosts.some(
+    ({ address = "", behind }) => isPrivate(address) && behind === undefined,
+  );
+  const others = atHome ? " (and `behind: home` on the hosts at home)" : "";
+  return hosts.flatMap(({ name, className = "", classKnown, address = "", behind }): Finding[] => {
+    if (!classKnown || behind !== undefined || !isPublic(address)) return [];
+    const own: Path = ["hosts", name, "facing"];
+    const shared: Path = ["classes", className, "facing"];
+    const declared =
+      inventory.hosts?.[name]?.facing ?? ownValue(inventory.classes ?? {}, className)?.facing;
+    if (declared !== undefined || isRefused(own) || isRefused(shared)) return [];
+    const reason =
+      `is missing, but ${address} is a public address; write facing: internet for a firewall${others}, ` +
+      "or facing: home if something else protects the host";
+    return [{ path: own, reason }];
+  });
+}
+
+const scalars = ["architecture", "port", "user", "facing"] as const;
+const lists = ["roles", "packages", "taints"] as const;
+
+/**
+ * Hosts of one class are configured identically, so a host may repeat its class but not contradict it.
+ *
+ * @param isOverlaid whether a value comes from the overlay. Such a value may contradict the class: it describes the
+ *   machine that stands in for the host, not how the host is to be configured
+ */
+export function classFindings(
+  { inventory }: Draft,
+  isOverlaid: (path: Path) => boolean,
+): Finding[] {
+  const classes = inventory.classes ?? {};
+  return Object.entries(inventory.hosts ?? {}).flatMap(([name, host]) => {
+    const className = host?.class;
+    if (host === undefined || className === undefined) return [];
+    const shared = ownValue(classes, className);
+    if (shared === undefined) return [];
+    const contradiction = (field: string, value: unknown, rest: Path = []): Finding => ({
+      path: ["hosts", name, field, ...rest],
+      reason: `contradicts ${pathText(["classes", className])}, which sets ${String(value)}; remove it, or give the host its own class`,
+    });
+    const findings: Finding[] = [];
+    for (const field of scalars) {
+      const [own, its] = [host[field], shared[field]];
+      if (own !== undefined && its !== undefined && own !== its)
+        findings.push(contradiction(field, its));
+    }
+    for (const field of lists) {
+      const [own, its] = [host[field], shared[field]];
+      if (own !== undefined && its !== undefined && asSet(own) !== asSet(its)) {
+        findings.push(contradiction(field, `[${its.join(", ")}]`));
+      }
+    }
+    for (const [key, value] of Object.entries(host.labels ?? {})) {
+      const its = ownValue(shared.labels ?? {}, key);
+      if (value !== undefined && its !== undefined && value !== its) {
+        findings.push(contradiction("labels", its, [key]));
+      }
+    }
+    return findings.filter(({ path }) => !isOverlaid(path));
+  });
+}
+
+function asSet(list: readonly (string | undefined)[]): string {
+  return [...new Set(list)].sort().join();
 }

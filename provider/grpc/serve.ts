@@ -3,7 +3,6 @@ import { Server, ServerCredentials } from "@grpc/grpc-js";
 import { ResourceProviderService } from "@pulumi/pulumi/proto/provider_grpc_pb";
 import { EngineLog, GRPC_OPTIONS } from "./engine";
 import type { ProviderHandlers } from "./handlers";
-import { watchParent } from "./parent";
 import { providerService } from "./service";
 
 /** A running server; tests drive it by its port. */
@@ -67,4 +66,24 @@ export async function serve(handlers: ProviderHandlers): Promise<void> {
   process.on("SIGINT", end);
   process.on("SIGTERM", end);
   watchParent(end);
+}
+
+const PERIOD_MILLISECONDS = 1000;
+
+/** Recorded when this module is loaded, to notice an engine that exits while the plugin starts. */
+const parent = process.ppid;
+
+/**
+ * Calls `gone` once when the parent process has exited. A killed engine sends no Cancel, and an orphaned plugin would go
+ * on changing hosts that a new run is changing too.
+ */
+function watchParent(gone: () => void): void {
+  const timer = setInterval(() => {
+    // An orphan gets another parent process.
+    if (process.ppid !== parent) {
+      clearInterval(timer);
+      gone();
+    }
+  }, PERIOD_MILLISECONDS);
+  timer.unref();
 }

@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:
 import { hostname, tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { removeStaleLocks } from "../../commands/engine/stale-lock";
+import { removeStaleLocks } from "../../commands/engine/converge";
 
 const me = `${userInfo().username}@${hostname()}`;
 const gone = spawnSync(process.execPath, ["--version"]).pid;

@@ -5,7 +5,7 @@ import { uncoveredWarnings } from "../../components/data/recovery/coverage";
 import { localVolumes } from "../../components/data/volumes/local";
 import { planWeb } from "../../components/addons/web/plan";
 import { renderStartPage } from "../../components/addons/web/render-start-page";
-import { renderStartServer } from "../../components/addons/web/render-start-server";
+import { renderStartServer } from "../../components/addons/web/start-page";
 import { remarksOn, smallSite } from "../inventory/support/small-site";
 
 const nfs = "nfs: { host: nuc, directory: /srv/share, mountPoint: /srv/home }\n";

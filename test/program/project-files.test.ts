@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { Datacentre } from "../../components/datacentre";
-import { withProjectFiles } from "../../program/project-files";
+import { withProjectFiles } from "../../program/stack";
 import { everyArtifact } from "../support/artifacts";
 import { everySecret } from "../support/datacentre";
 import { record } from "../support/record";

@@ -1,8 +1,7 @@
 import { posix } from "node:path";
 import { stringify } from "yaml";
 import type { ReadPath } from "../../commands/import/compose/files";
-import { convert } from "../../commands/import/import-file";
-import { renderRelease } from "../../commands/import/render";
+import { convert, renderRelease } from "../../commands/import/import-file";
 import { stackDocument } from "./stacks";
 
 type Files = Readonly<Record<string, string>>;

@@ -3,7 +3,7 @@ import type { ArtifactSources } from "../../artifacts/resolve";
 import { Datacentre } from "../../components/datacentre";
 import type { Secrets } from "../../components/common/secrets";
 import type { Site } from "../../inventory/site";
-import { withProjectFiles } from "../../program/project-files";
+import { withProjectFiles } from "../../program/stack";
 
 interface Given {
   readonly site: Site;

@@ -1,6 +1,6 @@
 /** Chooses the disks that a new machine gives to Ceph. It erases none. */
-import { type DiskFacts, diskRefusal } from "#components/storage/index";
 import { size } from "#components/common/units";
+import { type DiskFacts, diskRefusal } from "#components/storage/live/disk";
 import { UsageError } from "../../command-line";
 import { confirm } from "../../questions";
 import type { Dialogue } from "../../run";

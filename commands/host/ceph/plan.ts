@@ -1,7 +1,10 @@
 /** What the replacement of hosts means for Ceph; pure. */
-import { type ClusterFacts, leavingOsds, planStorage } from "#components/storage/index";
+import { isBackedUp, isInFolders } from "#components/data/volumes/backup-modes";
+import { siteVolumes } from "#components/data/volumes/model";
 import { listNames } from "#components/common/units";
-import { isBackedUp, isInFolders, siteVolumes } from "#components/data/volumes/index";
+import type { ClusterFacts } from "#components/storage/live/facts";
+import { leavingOsds } from "#components/storage/live/replacement";
+import { planStorage } from "#components/storage/plan";
 import { type Host, type Site, withRole } from "#inventory/site";
 import { command } from "#inventory/suggest";
 import { isWithin } from "#inventory/validate/mounts";

@@ -1,14 +1,11 @@
 /** What a replacement changes in Ceph besides the runs of Pulumi. Each step can be repeated. */
-import {
-  abandonMount,
-  changeFence,
-  fenceAccessOf,
-  markReplaced,
-  outagesOf,
-  purgeReplaced,
-  until,
-} from "#components/storage/index";
+import { changeFence } from "#components/storage/fencing/change";
+import { fenceAccessOf } from "#components/storage/fencing/plan";
 import { counted } from "#components/common/units";
+import { abandonMount } from "#components/storage/kinds/ceph-mount/kind";
+import { until } from "#components/storage/live/commands";
+import { outagesOf } from "#components/storage/live/health";
+import { markReplaced, purgeReplaced } from "#components/storage/live/replacement";
 import { mountingHosts } from "#inventory/site";
 import { accessOf } from "#provider/access";
 import { UsageError } from "../../command-line";

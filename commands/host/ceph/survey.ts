@@ -1,10 +1,8 @@
 /** Finds out whether Ceph can do without the former machines, and what the new ones give it. */
-import {
-  type ClusterFacts,
-  inspectDisk,
-  readClusterOrSilence,
-  requireOkToStop,
-} from "#components/storage/index";
+import { inspectDisk } from "#components/storage/live/disk";
+import type { ClusterFacts } from "#components/storage/live/facts";
+import { readClusterOrSilence } from "#components/storage/live/read-cluster";
+import { requireOkToStop } from "#components/storage/live/replacement";
 import { type Host, type Site, withRole } from "#inventory/site";
 import { command } from "#inventory/suggest";
 import { accessOf } from "#provider/access";

@@ -1,5 +1,5 @@
 import { basename, dirname, join, relative, resolve } from "node:path";
-import { isRemoteContext } from "#components/releases/index";
+import { isRemoteContext } from "#components/releases/schema/build";
 import { type Note, shortList } from "../notes";
 import { type ReadPath, refusal, textOf } from "./files";
 import { asPath, below, merged, rebasedFile, withExtended } from "./merge";

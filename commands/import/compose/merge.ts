@@ -1,5 +1,5 @@
 import { dirname, join } from "node:path";
-import { isRemoteContext } from "#components/releases/index";
+import { isRemoteContext } from "#components/releases/schema/build";
 import { isMapping } from "#inventory/is-mapping";
 import { ownValue } from "#inventory/source";
 import { didYouMean } from "#inventory/suggest";

@@ -1,9 +1,9 @@
 import { spawn } from "node:child_process";
 import { text } from "node:stream/consumers";
+import { commandLine, rsyncScript, type Sender } from "#components/data/recovery/rsync";
 import { shellScripts } from "#provider/shell-file";
 import { rows } from "#provider/text";
 import { UsageError } from "../../command-line";
-import { commandLine, rsyncScript, type Sender } from "#components/data/recovery/index";
 import type { Source } from "./plan";
 
 /** The functions of data.sh. */

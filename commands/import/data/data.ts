@@ -1,22 +1,14 @@
-import { leastFreeGibibytes } from "#components/kubernetes/index";
-import {
-  type LeasedRelease,
-  mirror,
-  refuseUnkeptInRelease,
-  requireWritable,
-  type Route,
-  rsync,
-  withLease,
-} from "#components/data/recovery/index";
-import { runWatched } from "#components/data/lifecycle/index";
-import { isWithin } from "#components/releases/index";
+import { runWatched } from "#components/data/lifecycle/watchdog";
+import { requireWritable } from "#components/data/recovery/locations";
+import { mirror, type Route, rsync } from "#components/data/recovery/rsync";
+import { refuseUnkeptInRelease } from "#components/data/recovery/unkept";
+import { type LeasedRelease, withLease } from "#components/data/recovery/with-lease";
+import type { Volume } from "#components/data/volumes/model";
+import type { Place } from "#components/data/volumes/places";
+import { writableFoldersOn, writablePathsOn } from "#components/data/volumes/writable";
+import { leastFreeGibibytes } from "#components/kubernetes/render-kubeadm";
+import { isWithin } from "#components/releases/containers/containers";
 import { size } from "#components/common/units";
-import {
-  type Place,
-  type Volume,
-  writableFoldersOn,
-  writablePathsOn,
-} from "#components/data/volumes/index";
 import { isNode } from "#inventory/site";
 import { accessOf } from "#provider/access";
 import { Pool } from "#provider/ssh/pool";

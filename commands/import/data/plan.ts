@@ -1,17 +1,15 @@
 import { posix } from "node:path";
-import { isWithin, type Release } from "#components/releases/index";
-import {
-  hasVolumes,
-  localFolder,
-  placeAt,
-  sharedStorage,
-  type Volume,
-  volumesOf,
-} from "#components/data/volumes/index";
+import { releaseNamed } from "#components/data/recovery/release-named";
+import { sharedStorage } from "#components/data/volumes/live/folders";
+import { localFolder } from "#components/data/volumes/live/local-disk";
+import { type Volume, volumesOf } from "#components/data/volumes/model";
+import { placeAt } from "#components/data/volumes/places";
+import { hasVolumes } from "#components/data/volumes/plan";
+import { isWithin } from "#components/releases/containers/containers";
+import type { Release } from "#components/releases/schema";
 import type { Site } from "#inventory/site";
 import { didYouMean } from "#inventory/suggest";
 import { UsageError } from "../../command-line";
-import { releaseNamed } from "#components/data/recovery/index";
 
 /** A folder of the old machine. */
 export interface Source {

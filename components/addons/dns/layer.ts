@@ -1,7 +1,25 @@
-import type { Layer } from "../../layer";
-import { prepareDns } from "./prepare";
+import type { Layer, PreparationOf } from "../../layer";
+import { planDns, planPeerDns } from "./plan";
+import { renderDnsFiles } from "./render";
+import { renderPeerDnsFiles } from "./render-peers";
 import { dnsSection } from "./schema";
 import { dnsFindings, dnsListeners } from "./validate";
+
+const prepareDns: PreparationOf = (site, host) => {
+  const plan = planDns(site);
+  const server = plan?.servers.find(({ name }) => name === host.name);
+  if (plan === undefined || server === undefined) return {};
+  const forPeers = planPeerDns(site);
+  return {
+    // The package "dnsmasq" would start a server on all addresses, and make it the host's resolver.
+    packages: ["dnsmasq-base", ...(forPeers ? ["nftables"] : [])],
+    privatePorts: [53],
+    files: {
+      ...renderDnsFiles(plan, server),
+      ...(forPeers && renderPeerDnsFiles(forPeers, server)),
+    },
+  };
+};
 
 export const dnsLayer: Layer = {
   section: dnsSection,

@@ -1,6 +1,16 @@
-import type { Layer } from "../../layer";
-import { logsArtifactFaults } from "./plan";
-import { prepareLogs } from "./prepare";
+import type { Layer, PreparationOf } from "../../layer";
+import { logsArtifactFaults, logServerOf } from "./plan";
+import { renderUpload, uploadFile } from "./render";
+
+const prepareLogs: PreparationOf = (site, host) => {
+  const server = logServerOf(site);
+  if (server === undefined) return {};
+  return {
+    memoryMiB: host === server ? 150 : 40,
+    packages: ["systemd-journal-remote"],
+    files: { [uploadFile]: renderUpload(server) },
+  };
+};
 
 export const logsLayer: Layer = {
   preparation: prepareLogs,

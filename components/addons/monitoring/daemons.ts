@@ -1,12 +1,13 @@
 import type { Host, Site } from "#inventory/site";
+import { shellFile } from "#provider/shell-file";
+import { bracketed } from "#provider/text";
 import { sharedFilesOf } from "../../data/shared-files";
 import { renderAlerts } from "./alerts";
+import type { Receivers } from "./alerts-schema";
 import { cephManagers, planJobs, planProbes } from "./plan";
-import { inMesh, ports } from "../../common/metrics-ports";
+import { inMesh, localPorts, ports } from "../../common/metrics-ports";
 import { withPodsExporter } from "./pods";
-import { relay } from "./relay";
-import { alertProxy } from "./alert-proxy";
-import { renderAlertmanager } from "./receivers";
+import { ntfyUrl, proxiedReceivers, renderAlertmanager, secretsFolder } from "./receivers";
 import { renderProbes, renderPrometheus } from "./render";
 import { scrapedContainers, targetDiscovery } from "./targets";
 import { smartPlugExporter } from "./smart-plugs";
@@ -113,4 +114,62 @@ export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
 function packaged(name: string, options: readonly string[], files = {}): Daemon {
   const defaults = `/etc/default/${name}`;
   return { name, files: { [defaults]: `ARGS="${options.join(" ")}"\n`, ...files } };
+}
+
+const script = "/usr/local/lib/croft/alert-proxy.py";
+const topicFile = "/etc/prometheus/croft/ntfy-url";
+
+const renderUnit = (args: readonly string[]) => `[Unit]
+Description=Forwards Alertmanager's notifications
+
+[Service]
+User=prometheus
+NoNewPrivileges=yes
+ExecStart=/usr/bin/python3 ${script} ${args.join(" ")}
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`;
+
+/**
+ * Writes the messages for ntfy, and keeps secret URLs from Alertmanager. Debian 12's Alertmanager 0.25 cannot read them from a file,
+ * shows a webhook's URL to everybody who asks its API, and writes URLs with their tokens into the journal when a request fails.
+ */
+function alertProxy(receivers: Receivers): Daemon[] {
+  if (proxiedReceivers(receivers).length === 0) return [];
+  const topic = ntfyUrl(receivers);
+  const files = {
+    [script]: shellFile(__dirname, "alert-proxy.py"),
+    ...(topic && { [topicFile]: topic }),
+  };
+  const unitText = renderUnit([
+    String(localPorts.alertProxy),
+    secretsFolder,
+    ...(topic ? [topicFile] : []),
+  ]);
+  return [{ name: "croft-alert-proxy", unitText, files }];
+}
+
+/**
+ * A unit that forwards connections from the mesh to a daemon that exposes its metrics only on localhost.
+ * Its host needs socat.
+ * @param whose "etcd"
+ */
+function relay({ meshAddress }: Host, whose: string, port: number): Daemon {
+  const family = meshAddress.includes(":") ? 6 : 4;
+  const unitText = `[Unit]
+Description=${whose}'s metrics for Prometheus
+
+[Service]
+DynamicUser=yes
+ExecStart=/usr/bin/socat TCP${family}-LISTEN:${port},bind=${bracketed(meshAddress)},reuseaddr,fork TCP4:127.0.0.1:${port}
+Restart=always
+RestartSec=5
+
+[Install]
+WantedBy=multi-user.target
+`;
+  return { name: `croft-${whose.toLowerCase()}-metrics`, unitText, files: {} };
 }

@@ -1,9 +1,18 @@
-import type { Layer } from "../../layer";
+import { isNode } from "#inventory/site";
+import type { Layer, PreparationOf } from "../../layer";
 import { policiesDescribers } from "./describe";
 import { enforcersTopic } from "./health";
+import { endpointsClosedByFirewall } from "./host-ports";
+import { unit } from "./node-rules";
 import { enforcerArtifactFaults } from "./plan";
-import { prepareNetworkPolicies } from "./prepare";
 import { networkPoliciesFindings } from "./validate";
+
+/** `nft` checks and removes the enforcer's table. The kernel loads the modules for queues by itself. */
+const prepareNetworkPolicies: PreparationOf = (site, host) => ({
+  ...(site.kubernetes?.networkPolicies &&
+    isNode(host) && { packages: ["nftables"], ruleUnits: [unit] }),
+  endpointsClosedToPods: endpointsClosedByFirewall(site),
+});
 
 export const networkPoliciesLayer: Layer = {
   findings: networkPoliciesFindings,

@@ -10,8 +10,7 @@ import type { Finding } from "#inventory/fault";
 import { isNode } from "#inventory/site";
 import { ports as monitoringPorts } from "../../common/metrics-ports";
 import { type ExposedPort, exposedPorts, entryHostsOf, isWebPort } from "./exposed-ports";
-import { deadEndFindings } from "./validate-containers";
-import { policyFindings } from "./validate-policy";
+import { deadEndFindings, policyFindings } from "./validate-containers";
 
 const allPorts = ({ inventory }: Draft): ExposedPort[] =>
   Object.entries(inventory.releases ?? {}).flatMap(([name, config]) => exposedPorts(name, config));

@@ -1,8 +1,11 @@
-import type { Layer } from "../../layer";
+import type { Layer, PreparationOf } from "../../layer";
 import { addressesTopic } from "./health";
-import { addressesArtifactFaults } from "./plan";
-import { prepareServiceAddresses } from "./prepare";
+import { addressesArtifactFaults, sharedAddressesOf } from "./plan";
 import { addressesFindings, addressesListeners } from "./validate";
+
+/** With arping, `croft status` finds another device that answers for one of these addresses. */
+const prepareServiceAddresses: PreparationOf = (site, host) =>
+  sharedAddressesOf(site).hosts.includes(host) ? { packages: ["iputils-arping"] } : {};
 
 export const serviceAddressesLayer: Layer = {
   findings: addressesFindings,

@@ -18,8 +18,15 @@ import {
   renderUsers,
   secondaryLogin,
 } from "./render-nut";
-import { cephScripts, cutScript, renderShutdown, renderWatch } from "./render-scripts";
-import { renderWritingSocket, unitTexts, writingService } from "./render-units";
+import {
+  cephScripts,
+  cutScript,
+  renderShutdown,
+  renderWatch,
+  renderWritingSocket,
+  unitTexts,
+  writingService,
+} from "./render-scripts";
 import { upsPasswordSetting } from "./schema";
 
 export interface UpsShutdownArgs {

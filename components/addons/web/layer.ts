@@ -1,13 +1,22 @@
-import type { Layer } from "../../layer";
+import type { Layer, PreparationOf } from "../../layer";
 import { authorityDescribers, webDescribers } from "./describe";
 import { dnsVariablesIn } from "./dns-variables";
 import { certificatesTopic } from "./health/certificates";
 import { ingressesTopic } from "./health/ingresses";
 import { webAppsTopic } from "./health/web-apps";
-import { dnsVariableFaults, webArtifactFaults } from "./plan";
-import { prepareWeb } from "./prepare";
+import { dnsVariableFaults, planWeb, webArtifactFaults } from "./plan";
+import { renderRenewalFiles } from "./render-acme";
 import { webSection } from "./schema";
 import { userPasswordFaults, webFindings, webListeners } from "./validate";
+
+/** Every control plane can obtain certificates, so that renewal survives the loss of any host. */
+const prepareWeb: PreparationOf = (site, host) =>
+  site.web?.acme !== undefined && host.roles.includes("control-plane")
+    ? {
+        packages: site.web.acme.dns ? [] : ["lego"],
+        files: renderRenewalFiles(planWeb(site)!, host),
+      }
+    : {};
 
 export const webLayer: Layer = {
   section: webSection,

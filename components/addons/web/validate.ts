@@ -1,5 +1,6 @@
 import type { Draft, DraftHost } from "#inventory/draft";
-import { type Finding, pathText } from "#inventory/fault";
+import { type Finding, type Path, pathText } from "#inventory/fault";
+import { isMapping } from "#inventory/is-mapping";
 import { domainName } from "#inventory/schema/texts";
 import type { Site } from "#inventory/site";
 import { type Listener, tcp, type ValidationContext } from "#inventory/validate/contract";
@@ -10,10 +11,7 @@ import { apex, draftPages } from "../../releases/schema/page";
 import { draftContainers, found } from "../../releases/validate/drafts";
 import { userPasswordSetting } from "./access-schema";
 import { hasStartPage } from "./schema";
-import { accessFindings } from "./validate-access";
-import { formerDomainFindings } from "./validate-former-domain";
-import { outsideFindings } from "./validate-outside";
-import { tunnelFindings } from "./validate-tunnel";
+import { accessFindings, outsideFindings, tunnelFindings } from "./validate-access";
 
 /** Traefik on the workers, and the balancers in front of it. */
 export function webListeners({ inventory }: Draft, { roles }: DraftHost): Listener[] {
@@ -162,3 +160,34 @@ export const lacksPassword = (user: string): ComponentFault => ({
   path: "web.users",
   reason: `${user} has no password in the stack's configuration; run "npx croft secret set ${userPasswordSetting(user)}"`,
 });
+
+/** Warns of each setting with a web app's name in the domain that `init` has written, once `web.domain` is another. */
+function formerDomainFindings({ inventory }: Draft): Finding[] {
+  const { site, web, hosts = {}, neighbours = {}, releases = {}, monitoring, scripts } = inventory;
+  const domain = web?.domain?.toLowerCase();
+  const former = `${site}.internal`;
+  if (site === undefined || domain === undefined || `.${domain}`.endsWith(`.${former}`)) return [];
+  // These keep their names in it.
+  const machines = [
+    ...Object.keys({ ...hosts, ...neighbours }),
+    ...Object.keys(releases).filter((name) => releases[name]?.address !== undefined),
+  ];
+  const mention = new RegExp(
+    String.raw`(?<![\w@-]|\w\.)(?:([\w-]+)\.)?${site}\.internal(?![\w-]|\.\w)`,
+    "g",
+  );
+  return textsIn({ web, releases, monitoring, scripts }, []).flatMap(([path, text]) => {
+    const [name] =
+      [...text.matchAll(mention)].find(([, label = ""]) => !machines.includes(label)) ?? [];
+    if (name === undefined) return [];
+    const reason = `has ${name}, but the web apps are in ${domain}; write ${name.replace(former, domain)}`;
+    return { path, reason, warning: true };
+  });
+}
+
+function textsIn(value: unknown, path: Path): (readonly [Path, string])[] {
+  if (typeof value === "string") return [[path, value]];
+  if (Array.isArray(value)) return value.flatMap((item, index) => textsIn(item, [...path, index]));
+  if (!isMapping(value)) return [];
+  return Object.entries(value).flatMap(([key, item]) => textsIn(item, [...path, key]));
+}

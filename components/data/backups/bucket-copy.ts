@@ -2,14 +2,21 @@ import * as pulumi from "@pulumi/pulumi";
 import { File } from "#provider/kinds/file/resource";
 import { Files } from "#provider/kinds/files/resource";
 import { Service } from "#provider/kinds/service/resource";
+import { quote, shellScripts } from "#provider/shell-file";
 import { sha256 } from "#provider/text";
 import type { ManagedHost } from "../../host/managed-host";
 import type { Secrets } from "../../common/secrets";
 import { BackupBucket } from "./kinds/backup-bucket/resource";
-import { copyPassphrase, copyScriptPath, copyUnit, keySettings } from "./live/bucket";
+import {
+  bucketConstants,
+  copyPassphrase,
+  copyScriptPath,
+  copyUnit,
+  keySettings,
+} from "./live/bucket";
+import { stateSeries, unit } from "./live/places";
 import { passphraseSetting } from "./plan";
 import type { CopyPlan } from "./plan-copy";
-import { copyTimerText, copyUnitText, renderCopyScript } from "./render-copy";
 
 export interface BucketCopyArgs {
   readonly plan: CopyPlan;
@@ -72,3 +79,48 @@ export class BucketCopy extends pulumi.ComponentResource {
     this.registerOutputs({});
   }
 }
+
+const script = shellScripts(__dirname, "copy.sh", {
+  ...bucketConstants,
+  STATE_SERIES: stateSeries,
+  // The time between two checks of a repository, and so the least time for which each copy stays complete.
+  KEPT_DAYS: 30,
+  LOCK_SECONDS: 6 * 60 * 60,
+});
+
+/** The script that the unit runs. */
+export function renderCopyScript({ folder, sources }: CopyPlan): string {
+  const names = (some: typeof sources) => some.map(({ name }) => name).join(" ");
+  const offline = names(sources.filter(({ state }) => state === "offline"));
+  const vars = Object.entries({ folder, hosts: names(sources), offline });
+  return [
+    ...vars.map(([name, value]) => `${name}=${quote(value)}`),
+    script('copy_backups "$@"'),
+  ].join("\n");
+}
+
+const copyUnitText = `[Unit]
+Description=Copy of the backups to the bucket
+Wants=network-online.target
+After=network-online.target ${unit}
+
+[Service]
+Type=oneshot
+Nice=19
+CPUSchedulingPolicy=batch
+IOSchedulingClass=idle
+ExecStart=/bin/sh ${copyScriptPath}
+`;
+
+/** The last backup begins at 05:00. A host that was off catches up at boot. */
+const copyTimerText = `[Unit]
+Description=Daily copy of the backups to the bucket
+
+[Timer]
+OnCalendar=*-*-* 06:00
+Persistent=yes
+Unit=${copyUnit}
+
+[Install]
+WantedBy=timers.target
+`;

@@ -21,8 +21,7 @@ import { readRecord } from "../upgrade/record";
 import type { ChartInputs } from "../live/chart/render";
 import type { Revised } from "../upgrade/changes";
 import { prepareAdoption } from "./adoption";
-import { HelmAssistant } from "./helm-assistant";
-import { prepareChart } from "./prepare-chart";
+import { HelmAssistant, prepareChart } from "./prepare-chart";
 import { SlowImages } from "./slow-images";
 
 /** Most releases are ready, and all unchanged ones are done, before their pods are first read. */

@@ -1,12 +1,14 @@
+import { isOlder } from "#artifacts/newer";
+import { parseImage } from "#inventory/image-reference";
 import { command } from "#inventory/suggest";
 import type { Inspection } from "#provider/kind";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { Named } from "../../data/lifecycle/steps";
 import { allowAdvice } from "../schema/allowances";
+import { isBuiltImage } from "../schema/build";
 import { describeChanges, replacedPods, type Revised } from "./changes";
-import { sameVersions, type Versions } from "./versions";
+import { describeVersions, differingKeys, sameVersions, type Versions } from "./versions";
 import type { ChartInputs } from "../live/chart/render";
-import { describeDowngrades } from "./downgrade";
 import type { UpgradePlan } from "./inputs";
 import { hasClaims, versionsIn } from "./record";
 import { inheritedHolder } from "../../data/lifecycle/lease";
@@ -112,4 +114,19 @@ function unprotected(newest: StoredRelease, { release, upgrade: { paths } }: Dec
     `releases.${release}: the new version starts on its data without a backup, and the old one may be unable to read them ` +
       `afterwards. ${advice}. ${allowAdvice(release, "upgrade-without-backup")}.`,
   ];
+}
+
+/** "app 3.0.0 -> 2.0.21" for each version that goes down. Tags of different repositories have no order, nor have hashes. */
+export function describeDowngrades(from: Versions, to: Versions): string[] {
+  const changed = differingKeys(from, to);
+  return changed.flatMap((key) => {
+    const [old, next] = [from[key], to[key]];
+    if (old === undefined || next === undefined || isBuiltImage(next)) return [];
+    const [oldImage, nextImage] = [parseImage(old), parseImage(next)];
+    const isLower =
+      oldImage && nextImage
+        ? oldImage.repository === nextImage.repository && isOlder(nextImage.tag, oldImage.tag)
+        : !changed.includes(key.replace(/\w+$/, "repository")) && isOlder(next, old);
+    return isLower ? describeVersions({ [key]: old }, { [key]: next }) : [];
+  });
 }

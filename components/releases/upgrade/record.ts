@@ -1,6 +1,5 @@
 import { command } from "#inventory/suggest";
-import type { KubernetesApi } from "../../kubernetes/live/api/api";
-import { applyAll } from "../../kubernetes/live/api/api";
+import { applyAll, type KubernetesApi } from "../../kubernetes/live/api/api";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";
 import type { SshApi } from "../../kubernetes/live/api/ssh";
 import type { Metadata } from "../../kubernetes/live/api/types";

@@ -5,20 +5,20 @@ import { didYouMean } from "#inventory/suggest";
 import { hostNetwork, isWithin } from "../containers/containers";
 import { chartFields } from "../schema/chart";
 import { containerFields } from "../schema/container";
+import { draftPages } from "../schema/page";
 import { mebibytesOf } from "../schema/quantities";
 import { defaultMemoryLimit, unlimited } from "../schema/resources";
-import { composeHabitFindings } from "./compose-habits";
+import { composeHabitFindings, probeFindings } from "./probes";
 import {
   type DraftContainer,
   draftContainers,
   type DraftRelease,
+  endsBecause,
   found,
   hasSource,
 } from "./drafts";
 import { jobFindings } from "./jobs";
-import { pageFindings } from "./pages";
 import { isGuest, podFindings, podMembers } from "./pods";
-import { probeFindings } from "./probes";
 import { secretFindings } from "./secrets";
 import { chartVolumeFindings, mountFindings } from "./volumes";
 
@@ -182,4 +182,37 @@ function mayBeShared({ inventory: { storage, nfs }, isRefused }: Draft, path: st
     isRefused(["nfs"]) ||
     mountPoints.some((point) => point === undefined || isWithin(path, point))
   );
+}
+
+const missing = (example: string) => `is missing; write a line like \`service: ${example}\``;
+
+/** The backend of each ingress route of a release must exist. */
+function pageFindings(
+  { isRefused }: Draft,
+  name: string,
+  release: DraftRelease,
+  all: readonly DraftContainer[],
+): Finding[] {
+  const own = all.filter((container) => container.release === name);
+  const names = own.filter(({ config }) => !endsBecause(config)).map((container) => container.name);
+  return draftPages(name, release).flatMap(({ service, at }) => {
+    const path = [...at, "service"];
+    if (isRefused(at) || isRefused(path)) return [];
+    if (release.chart !== undefined) return found(path, service === undefined && missing("wiki"));
+    const meant = service ?? name;
+    const ending = endsBecause(own.find((container) => container.name === meant)?.config);
+    if (names.length === 0 && ending) return found(at, `${meant} ${ending}; remove this`);
+    if (
+      names.length === 0 ||
+      names.includes(meant) ||
+      isRefused(["releases", name, "programs", meant])
+    )
+      return [];
+    return found(
+      path,
+      service === undefined
+        ? `${missing(names[0]!)}, with the container that serves the web app`
+        : `${service} ${ending ?? "is not a container of this release"}; ${didYouMean(service, names)}`,
+    );
+  });
 }

@@ -9,8 +9,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
-import { alertCommand, testScript } from "#commands/alert/command";
-import { resultsOf } from "#commands/alert/results";
+import { alertCommand, resultsOf, testScript } from "#commands/alert/command";
 import type { Receivers } from "#components/addons/monitoring/alerts-schema";
 import {
   type ReceiverName,

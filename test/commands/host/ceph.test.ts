@@ -5,7 +5,8 @@ import { lostDataFault, withoutBackup } from "#commands/host/ceph/plan";
 import { parseHost } from "#commands/host/command";
 import { lineOf, type ReplaceArgs } from "#commands/host/propose";
 import { planTransfers, volumesOnCeph } from "#commands/host/transfers";
-import type { ClusterFacts, DiskFacts } from "#components/storage/index";
+import type { DiskFacts } from "#components/storage/live/disk";
+import type { ClusterFacts } from "#components/storage/live/facts";
 import type { Site } from "#inventory/site";
 import { siteOf } from "./site";
 

@@ -10,7 +10,7 @@ import { Journal, type Replacement } from "#commands/host/journal";
 import { chooseSources } from "#commands/host/choose-sources";
 import { planMoves, planTransfers, type Transfer } from "#commands/host/transfers";
 import { planUndeclared } from "#commands/host/undeclared";
-import { planDataPlaces } from "#components/releases/data/places";
+import { planDataPlaces } from "#components/releases/data/guard";
 import type { Folders } from "#components/data/volumes/live/folders";
 import { volumeNamed } from "#components/data/volumes/model";
 import { taggedImage } from "#inventory/image-reference";

@@ -6,7 +6,7 @@ import { chooseSources } from "#commands/host/choose-sources";
 import { ownersSteps } from "#commands/host/plan";
 import { refuseMovedBackups } from "#commands/host/refusals";
 import { planTransfers } from "#commands/host/transfers";
-import { planDataPlaces } from "#components/releases/data/places";
+import { planDataPlaces } from "#components/releases/data/guard";
 import type { Site } from "#inventory/site";
 import { siteOf } from "./site";
 import { World } from "./world";

@@ -1,9 +1,8 @@
 /** What the command does to machines of a simulated MaaS, and to an inventory. No real MaaS has been asked. */
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
-import { parseMaas } from "#commands/maas/command";
+import { maasSiteOf, parseMaas } from "#commands/maas/command";
 import { makeHostKey } from "#commands/maas/host-key";
 import { maas } from "#commands/maas/maas";
-import { maasSiteOf } from "#commands/maas/site";
 import { MaasClient } from "#devices/maas/client";
 import { remarks } from "#devices/maas/remarks";
 import { withValues } from "#inventory/edit";

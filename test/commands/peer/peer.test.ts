@@ -3,8 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { parsePeer } from "#commands/peer/command";
-import { writeFiles } from "#commands/peer/files";
+import { parsePeer, writeFiles } from "#commands/peer/command";
 import { type Outputs, planPeer } from "#commands/peer/plan";
 import { planPeerDns } from "#components/addons/dns/plan";
 import { siteOf, stackDocument } from "../../support/stacks";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { planPicture } from "#commands/picture/plan";
-import { renderPicture } from "#commands/picture/render";
+import { renderPicture } from "#commands/picture/command";
 import { host, smallSite } from "../../support/site";
 import { siteOf, stackDocument } from "../../support/stacks";
 

@@ -1,6 +1,6 @@
 /** What is sent to the hosts. What a real machine and a real Ceph make of it is not shown. */
 import { expect, test } from "vitest";
-import { holdData } from "#commands/power/ceph";
+import { holdData } from "#commands/power/command";
 import { SETTLE } from "#components/addons/power/switch";
 import { accessOf } from "#provider/access";
 import { FakeSession } from "../../components/kubernetes/fake-session";

@@ -1,6 +1,6 @@
 /** The command with canned answers. test/components/data/lifecycle/python/test_restart.py has the other end. */
 import { expect, test } from "vitest";
-import { restart } from "#commands/restart/restart";
+import { restart } from "#commands/restart/command";
 import type { Session } from "#provider/kind";
 import { stepAnswer, stepOf } from "../../components/data/lifecycle/support/step-answers";
 import { nodes, smallSite } from "../../support/site";

@@ -1,6 +1,6 @@
 /** One timeout is no alarm, and two are. A real mount stalls in test/lab/operation/status. */
 import { describe, expect, test } from "vitest";
-import { repeatTimeouts } from "#commands/status/repeat";
+import { repeatTimeouts } from "#commands/status/command";
 import { reportOf } from "#commands/status/report";
 import {
   answer,

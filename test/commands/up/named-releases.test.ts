@@ -1,7 +1,7 @@
 /** The targets of `up RELEASE`, against the resources that the program declares before and after an edit. */
 import { expect, test } from "vitest";
 import { planPartialRun, prerequisiteAdvice } from "#commands/up/named-releases";
-import { planFingerprints } from "#components/site/partial-runs/index";
+import { planFingerprints } from "#components/site/partial-runs/fingerprints";
 import { type Document, recordingOf, siteOf, stackDocument } from "../../support/stacks";
 import { eventsBetween } from "./events";
 

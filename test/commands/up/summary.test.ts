@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { allowsSummary } from "#commands/up/preview";
+import { allowsSummary } from "#commands/up/command";
 import { SIGNATURE_KEY } from "#provider/grpc/sentinels";
 import { inventories, recordingOf, stackDocument } from "../../support/stacks";
 import { about, eventsBetween, refreshOf, step, summary } from "./events";

@@ -3,8 +3,12 @@
  * test/lab.
  */
 import { expect, test } from "vitest";
-import { kind, WITHOUT_VXLAN } from "#components/host/kinds/kernel/kind";
-import { liveModules, liveParameters } from "#components/host/kinds/kernel/live";
+import {
+  kind,
+  liveModules,
+  liveParameters,
+  WITHOUT_VXLAN,
+} from "#components/host/kinds/kernel/kind";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { StandInHost } from "../kubernetes/stand-in-host";
 import { needs } from "../../support/prerequisites";

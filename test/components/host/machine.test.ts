@@ -10,9 +10,8 @@ import {
   machineWarnings,
   renamingFaults,
 } from "#components/host/kinds/machine/facts";
-import { kind } from "#components/host/kinds/machine/kind";
+import { KEEP_HOSTS_FILE, kind, READ } from "#components/host/kinds/machine/kind";
 import type { MachineInputs } from "#components/host/kinds/machine/resource";
-import { KEEP_HOSTS_FILE, READ } from "#components/host/kinds/machine/shell";
 import { sentenceOf } from "#provider/description";
 import type { HostSession } from "#provider/ssh/host-session";
 import { FakeSession, type Hosts } from "../kubernetes/fake-session";

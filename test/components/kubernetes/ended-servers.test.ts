@@ -1,8 +1,7 @@
 /** How a control plane names the server that does not run on it. The commands are stand-ins; df prints as coreutils do. */
 import { expect, test } from "vitest";
 import { kind } from "#components/kubernetes/kinds/control-plane/kind";
-import { gateAfterRepair } from "#components/kubernetes/kinds/control-plane/gate";
-import { rejoinEtcd } from "#components/kubernetes/kinds/control-plane/rejoining";
+import { gateAfterRepair, rejoinEtcd } from "#components/kubernetes/kinds/control-plane/gate";
 import type { HostAccess } from "#provider/access";
 import type { Script } from "#provider/kind";
 import { golden } from "../../support/golden";

@@ -3,8 +3,7 @@
  * etcd then comes back is shown on machines.
  */
 import { expect, test } from "vitest";
-import { isOutage } from "#components/kubernetes/kinds/control-plane/gate";
-import { rejoinEtcd } from "#components/kubernetes/kinds/control-plane/rejoining";
+import { isOutage, rejoinEtcd } from "#components/kubernetes/kinds/control-plane/gate";
 import { golden } from "../../support/golden";
 import { FakeSession } from "./fake-session";
 import { controlPlaneInputs, others } from "./node-inputs";

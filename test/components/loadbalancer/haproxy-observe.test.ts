@@ -1,8 +1,8 @@
 /** How a read interprets a balancer's files and haproxy's output. That the scripts work is shown on machines. */
 import { expect, test } from "vitest";
 import { balancerFacts, parseServersState, serversIn } from "#components/loadbalancer/live/facts";
-import { observeConfiguration } from "#components/loadbalancer/kinds/haproxy-configuration/observe";
-import { observeServer, renderTarget } from "#components/loadbalancer/kinds/haproxy-server/observe";
+import { observeConfiguration } from "#components/loadbalancer/kinds/haproxy-configuration/kind";
+import { observeServer, renderTarget } from "#components/loadbalancer/kinds/haproxy-server/kind";
 import { golden } from "../../support/golden";
 
 const access = {

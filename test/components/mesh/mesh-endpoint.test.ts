@@ -3,7 +3,7 @@ import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import type { Endpoint } from "#components/mesh/endpoint-schema";
 import { type KnownPeer, planMesh } from "#components/mesh/plan";
-import { prepareMesh } from "#components/mesh/prepare";
+import { prepareMesh } from "#components/mesh/layer";
 import { renderDynamicDns } from "#components/mesh/render-dynamic-dns";
 import { dynamicDnsFaults } from "#components/mesh/validate";
 import type { Host } from "#inventory/site";

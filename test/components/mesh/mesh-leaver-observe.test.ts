@@ -5,7 +5,7 @@
 import { expect, test } from "vitest";
 import { observeInterface } from "#components/mesh/kinds/mesh-interface/observe";
 import type { MeshInterfaceInputs } from "#components/mesh/kinds/mesh-interface/resource";
-import { observeNode } from "#components/mesh/kinds/tinc-node/observe";
+import { observeNode } from "#components/mesh/kinds/tinc-node/kind";
 import type { TincNodeInputs } from "#components/mesh/kinds/tinc-node/resource";
 import { parseTinc } from "#components/mesh/live/tinc-facts";
 import * as machine from "./mesh-machine";

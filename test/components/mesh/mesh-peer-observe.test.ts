@@ -1,7 +1,7 @@
 /** How a read interprets a peer's file and wg's output. That the scripts change the peer is shown on machines. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { observePeer } from "#components/mesh/kinds/mesh-peer/observe";
+import { observePeer } from "#components/mesh/kinds/mesh-peer/kind";
 import {
   type InterfaceFacts,
   type LivePeer,

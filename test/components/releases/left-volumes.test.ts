@@ -4,7 +4,7 @@ import { leftVolumes } from "#components/releases/data/left-volumes";
 import { formerMounts } from "#components/migrations/release-data";
 import { planMounts } from "#components/releases/data/mount-plan";
 import type { DataVolumes } from "#components/releases/data/mounts";
-import { planDataPlaces } from "#components/releases/data/places";
+import { planDataPlaces } from "#components/releases/data/guard";
 import { siteOf } from "../../commands/host/site";
 import { siteWith } from "./charts/rendered-site";
 

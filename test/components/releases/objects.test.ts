@@ -4,7 +4,7 @@
  */
 import { expect, test } from "vitest";
 import { differingFields } from "#components/kubernetes/live/api/differences";
-import { chartMetadata } from "#components/releases/charts/metadata";
+import { chartMetadata } from "#components/releases/charts/files";
 import { releasedObjects } from "#components/releases/live/manifest";
 import { descriptionOf } from "#components/releases/kinds/release-objects/revision";
 import { imageNodes } from "#components/releases/upgrade/plan";

@@ -1,7 +1,7 @@
 /** That the warning reaches a preview is tested in the lab, with the names. */
 import { expect, test } from "vitest";
 import { releasedObjects } from "#components/releases/live/manifest";
-import { policyWarnings } from "#components/releases/kinds/release-objects/policies";
+import { policyWarnings } from "#components/releases/kinds/release-objects/read";
 import { CannedApi } from "../kubernetes/canned-api";
 
 /** @param paths those of the objects that the cluster has */

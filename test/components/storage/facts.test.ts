@@ -1,6 +1,6 @@
 /** What is parsed from Ceph's own documents. */
 import { expect, test } from "vitest";
-import { hostsRunning } from "#components/storage/kinds/ceph-service/living";
+import { hostsRunning } from "#components/storage/kinds/ceph-service/reconfiguration";
 import { after, documents, facts } from "./golden-cluster";
 
 test("a healthy cluster", () => {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { clearClusterCache } from "#components/storage/live/read-cluster";
 import { kind, obstacles } from "#components/storage/kinds/ceph-health/kind";
-import { leave } from "#components/storage/kinds/ceph-osd/leave";
+import { leave } from "#components/storage/kinds/ceph-osd/locate";
 import { oneAtATime } from "#components/storage/live/health-gate";
 import { access, FakeSession } from "../kubernetes/fake-session";
 import { after, documents, facts } from "./golden-cluster";

@@ -1,6 +1,6 @@
 /** Where the monitors are, and which of them may lead. test/lab/storage/two-storage-hosts shows what that is good for. */
 import { expect, test } from "vitest";
-import { electionCommands } from "#components/storage/kinds/ceph-service/election";
+import { electionCommands } from "#components/storage/kinds/ceph-service/reconfiguration";
 import { planStorage } from "#components/storage/plan";
 import type { Storage } from "#components/storage/schema";
 import type { Host } from "#inventory/site";

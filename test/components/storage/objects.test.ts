@@ -4,8 +4,10 @@ import { planHost } from "#components/host/plan";
 import { planListeners } from "#components/loadbalancer/plan";
 import { layers } from "#components/layers";
 import { kind as store, storeCommands } from "#components/storage/kinds/ceph-object-store/kind";
-import { hostsRunning } from "#components/storage/kinds/ceph-service/living";
-import { liveSpecification } from "#components/storage/kinds/ceph-service/specification";
+import {
+  hostsRunning,
+  liveSpecification,
+} from "#components/storage/kinds/ceph-service/reconfiguration";
 import { clearClusterCache } from "#components/storage/live/read-cluster";
 import { parseFacts } from "#components/storage/live/parse-facts";
 import { gatewayHosts, objectPools, objectsUrl } from "#components/storage/objects";

@@ -2,7 +2,7 @@
 import { expect, test, vi } from "vitest";
 import type { HostAccess } from "#provider/access";
 import { clearClusterCache } from "#components/storage/live/read-cluster";
-import { purgeOfflineOsds, purgeRefusal } from "#components/storage/kinds/ceph-host/give-up";
+import { purgeOfflineOsds, purgeRefusal } from "#components/storage/kinds/ceph-host/leave";
 import { kind as hostKind } from "#components/storage/kinds/ceph-host/kind";
 import { settled } from "#components/storage/live/settled";
 import { kind as osdKind } from "#components/storage/kinds/ceph-osd/kind";

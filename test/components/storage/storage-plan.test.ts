@@ -12,7 +12,7 @@ import {
 } from "#components/storage/plan";
 import { renderRegistryMirror, renderSpecification } from "#components/storage/render";
 import type { Site } from "#inventory/site";
-import { liveSpecification } from "#components/storage/kinds/ceph-service/specification";
+import { liveSpecification } from "#components/storage/kinds/ceph-service/reconfiguration";
 import { host, smallSite } from "../../support/site";
 
 const golden = (name: string) =>

@@ -1,5 +1,5 @@
 import { Published } from "#artifacts/published";
-import { renderReport } from "#commands/outdated/render";
+import { renderReport } from "#commands/outdated/command";
 import { survey } from "#commands/outdated/survey";
 import { pinsOf } from "./pins";
 

@@ -26,7 +26,7 @@ import { parseSizeNote } from "../live/sizes";
 import { planBackups } from "../plan";
 import { planReleaseBackups, type ReleaseBackupPlan } from "../plan-releases";
 import { backupsScript, copyOf, copyQuestions } from "./copy";
-import { longStops } from "./downtime";
+import { drillsOf, longStops } from "./downtime";
 import {
   type Catalogs,
   catalogsOf,
@@ -34,7 +34,6 @@ import {
   repositoryProblems,
   repositoryQuestions,
 } from "./repositories";
-import { drillsOf } from "./drills";
 import { runningOperations } from "../../lifecycle/health";
 
 const text = backupsScript("report_backups");

@@ -1,4 +1,4 @@
-import { askedFor, type Survey } from "#components/common/health-topic";
+import { askedFor, type Survey, TIMEOUT_SECONDS } from "#components/common/health-topic";
 import { clusterObjects } from "#components/kubernetes/health/objects";
 import type { ClusterObject } from "#components/kubernetes/live/pods/cluster-objects";
 import type { Release } from "#components/releases/schema";
@@ -7,7 +7,6 @@ import { releaseSeries } from "../../backups/live/places";
 import { parseSizeNote } from "../../backups/live/sizes";
 import { planReleaseBackups } from "../../backups/plan-releases";
 import { size } from "#components/common/units";
-import { TIMEOUT_SECONDS } from "#components/common/health-topic";
 import { pathVolumes } from "../../recovery/coverage";
 import { type Coverage, declaredMode } from "../backup-modes";
 import type { Site } from "#inventory/site";

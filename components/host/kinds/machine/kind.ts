@@ -1,14 +1,15 @@
 import { onHost } from "#provider/description";
 import type { InputFault, Kind, Properties, Reader, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import {
   machineFacts,
   type MachineFacts,
   machineFaults,
   machineWarnings,
+  podLogs,
   renamingFaults,
 } from "./facts";
 import type { MachineInputs } from "./resource";
-import { KEEP_HOSTS_FILE, NAME, READ } from "./shell";
 import { awake, powerOf, start, stop, stopFaults } from "#components/addons/power/stopped-host";
 import { START_AT_BOOT } from "./ssh-server";
 
@@ -135,3 +136,25 @@ async function readFacts(reader: Reader, inputs: MachineInputs): Promise<Machine
 function outputsOf({ kernel, memoryMiB }: MachineFacts): Properties {
   return { kernel, memoryMiB };
 }
+
+/**
+ * The module of cloud-init that rewrites /etc/hosts at each boot if `manage_etc_hosts` is set, as Raspberry Pi Imager and
+ * Proxmox do. The host would then no longer find the cluster's API.
+ */
+const rewriter = "^ *- *update_etc_hosts";
+
+/** Folders that must be writable where they exist, the outer ones first. */
+const WRITTEN_FOLDERS = ["/", "/etc", "/var", "/var/lib", podLogs];
+
+/**
+ * Comments the module out, since user data take precedence over any `manage_etc_hosts` in a file. Its template must not
+ * be a link to /etc/hosts: dpkg would delete both when somebody purges cloud-init.
+ */
+export const KEEP_HOSTS_FILE = `sed -i 's/${rewriter}/#&/' /etc/cloud/cloud.cfg`;
+
+const script = shellScripts(__dirname, "kind.sh", {
+  REWRITER: rewriter,
+  WRITTEN_FOLDERS,
+});
+export const READ = script("read_machine");
+const NAME = script("set_hostname");

@@ -1,7 +1,10 @@
 import type { Answer, Kind, Reader, Session } from "#provider/kind";
-import { nodeOnChange } from "../../live/inputs";
+import { shellScripts } from "#provider/shell-file";
+import { type NodeInputs, nodeOnChange } from "../../live/inputs";
+import { fileLines } from "../../live/node/files";
+import { renderBootstrap } from "../../live/node/kubeconfig-files";
 import { fullNodeWarnings } from "../../live/node/memory";
-import { joinCluster, joinFaults } from "../../live/membership/joining";
+import { joinCluster, joinFaults, withToken } from "../../live/membership/joining";
 import { leaveCluster } from "../../live/membership/leaving";
 import { memberFact, readyControlPlane } from "../../live/membership/members";
 import { applyStrictModes, configureKubelet } from "../../live/node/kubelet-options";
@@ -16,10 +19,10 @@ import {
   restoreNetwork,
 } from "../../live/node/repairing";
 import { settleNode } from "../../live/membership/settling";
+import { nodeConstants } from "../../live/shell";
 import { minorSteps, upgradeFaults } from "../../live/upgrade/validate";
 import { linkBinaries, upgradeRefusals, upgradeWorker } from "../../live/upgrade/upgrading";
 import { Turns } from "../../live/upgrade/turns";
-import { renewCertificate } from "./renewing";
 import type { WorkerInputs } from "./resource";
 
 /** The engine updates all workers at once, but a new option must fail on no more than one. */
@@ -112,4 +115,25 @@ async function settle(
   await settleNode(session, await readyControlPlane(session, inputs.peers), inputs, former);
   // A slow board takes minutes to start its first pods.
   await awaitNode(session, inputs, inputs.endpoint, { ready: true, seconds: 600 });
+}
+
+const bootstrap = "/etc/kubernetes/bootstrap-kubelet.conf";
+
+const script = shellScripts(__dirname, "kind.sh", { ...nodeConstants, BOOTSTRAP_FILE: bootstrap });
+const createToken = { text: script("create_token") };
+const renew = { text: script("renew_certificate") };
+
+/** Gets a new certificate for the kubelet by TLS bootstrapping, with a token that is deleted afterwards. */
+async function renewCertificate(session: Session, inputs: NodeInputs): Promise<void> {
+  await withToken(
+    session,
+    await readyControlPlane(session, inputs.peers, 120),
+    createToken,
+    (token) =>
+      session.run(inputs.access, renew, {
+        stdin: fileLines([
+          { path: bootstrap, mode: "600", content: renderBootstrap(inputs, token) },
+        ]),
+      }),
+  );
 }

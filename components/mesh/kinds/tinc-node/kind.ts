@@ -1,10 +1,10 @@
 import { onHost } from "#provider/description";
 import type { Kind, Session } from "#provider/kind";
+import { isUntouched } from "#provider/noted-files";
 import { shellScripts } from "#provider/shell-file";
 import { sha256 } from "#provider/text";
 import { fixedAddressFaults } from "../../live/fixed-address";
-import { tincFacts, packed } from "../../live/tinc-facts";
-import { observeNode, readOnce } from "./observe";
+import { packed, peerPaths, tincFacts, type TincFacts } from "../../live/tinc-facts";
 import type { TincNodeInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh");
@@ -75,4 +75,58 @@ async function apply(session: Session, news: TincNodeInputs, olds: TincNodeInput
     action: restart ? "restart" : "keep",
   };
   await session.run(access, { text: APPLY, vars });
+}
+
+/** What a preview shows in place of a private key that is not the declared one. */
+const otherKey = "[differs, or missing]";
+
+/**
+ * The node as its host has it. A daemon that runs with an older configuration than its files counts as not running.
+ *
+ * @param keyHash of the declared private key
+ * @returns undefined when nothing of it is there
+ */
+export function observeNode(
+  declared: TincNodeInputs,
+  facts: TincFacts,
+  keyHash: string,
+): TincNodeInputs | undefined {
+  const own = Object.keys(declared.files);
+  const present = own.filter((path) => path in facts.files);
+  if (present.length === 0 && !facts.running && !facts.enabled) return undefined;
+  const stale = facts.newerThanStart.some((path) => readOnce(path, own));
+  const running = facts.running && !stale;
+  return {
+    ...declared,
+    files: Object.fromEntries(present.map((path) => [path, facts.files[path]!])),
+    privateKey: facts.keyHash === keyHash ? declared.privateKey : otherKey,
+    // A missing interface has neither, which `running` already shows.
+    address: facts.running ? facts.addresses.join(" ") : declared.address,
+    mtu: facts.running ? facts.mtu : declared.mtu,
+    atBoot: facts.enabled,
+    running,
+    rights: facts.folders,
+    ...peerFiles(declared, facts),
+  };
+}
+
+/** Whether tinc reads this file only when it starts. */
+function readOnce(path: string, own: readonly string[]): boolean {
+  return (
+    path === "tinc.conf" ||
+    path === "rsa_key.priv" ||
+    (path.startsWith("hosts/") && own.includes(path))
+  );
+}
+
+function peerFiles({ files, peers, peerFiles }: TincNodeInputs, facts: TincFacts) {
+  const declared = peers.flatMap(peerPaths);
+  const others = Object.keys(facts.files).filter((path) => !(path in files));
+  const known = others.filter(
+    (path) => declared.includes(path) || isUntouched(path, facts.stamps[path], peerFiles),
+  );
+  return {
+    peerFiles: Object.fromEntries(known.map((path) => [path, facts.stamps[path] ?? ""])),
+    strangers: [...others.filter((path) => !known.includes(path)), ...facts.overrides].sort(),
+  };
 }

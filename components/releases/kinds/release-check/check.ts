@@ -1,14 +1,16 @@
+import type { Named } from "#components/data/lifecycle/steps";
 import { withApi } from "#components/kubernetes/live/api/https";
 import type { Session } from "#provider/kind";
 import { listRevisions } from "#components/kubernetes/live/api/helm-records";
 import { containersOf, type Pod } from "#components/kubernetes/live/pods/pod";
+import { latestPods } from "../../diagnosis/diagnose";
+import { lastLogLines } from "../../diagnosis/logs";
 import { startUndeclared } from "../../install/undeclared-replicas";
 import { restartMarked } from "../../live/chart/restart";
-import { checkEdit } from "../../upgrade/edits";
 import { finishUpgrade } from "../../upgrade/finish";
-import { rollbackAdvice, upCommand } from "../../upgrade/inputs";
+import { rollbackAdvice, upCommand, type UpgradePlan } from "../../upgrade/inputs";
 import { readRecord } from "../../upgrade/record";
-import type { NewPods } from "../../readiness/web-apps";
+import { failingWebApps, type NewPods } from "../../readiness/web-apps";
 import { repeatsDeployed } from "#components/migrations/release-check";
 import { newestRevision } from "../../live/record";
 import { awaitReady, NotReadyError } from "../../readiness/await-ready";
@@ -93,3 +95,30 @@ const byService = (pods: readonly Pod[]): NewPods =>
       ]),
     ),
   );
+
+interface Edited extends Named {
+  readonly kubeconfig: string;
+  readonly upgrade: UpgradePlan;
+}
+
+/** After Helm. @throws Error if a web app does not answer */
+function checkEdit(
+  session: Session,
+  edited: Edited & { readonly secrets: readonly string[] },
+  newPods: NewPods,
+): Promise<void> {
+  const { release, upgrade, secrets } = edited;
+  return withApi(edited.kubeconfig, async (api) => {
+    const problem = await failingWebApps(session, api, edited, [], newPods);
+    if (problem === undefined) return;
+    const logs = await lastLogLines(api, await latestPods(api, edited), secrets);
+    throw new Error(
+      [
+        `${release} does not work after this edit: ${problem}.`,
+        ...logs,
+        `Correct or undo the edit of releases.${release}, and run \`${upCommand(release, upgrade)}\`. If it needs another release first, name that in its \`after\`. ` +
+          "If that answer is intended, write `healthcheck: none`.",
+      ].join("\n"),
+    );
+  });
+}

@@ -1,3 +1,6 @@
+import { command } from "#inventory/suggest";
+import type { Change, Description } from "#provider/description";
+import { sameValue } from "#provider/grpc/detailed-diff";
 import type { Kind, Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { drainRefusals } from "#components/kubernetes/live/pods/unkept";
@@ -5,7 +8,15 @@ import { defaultNamespaceRefusals } from "#components/migrations/default-namespa
 import { sharedStorage } from "#components/data/volumes/live/folders";
 import { directoryOn, parseLocation } from "#components/data/volumes/live/local-disk";
 import { recordGenerated, seedRefusals } from "../../data/generated";
-import { locationOfClaim } from "../../data/mounts";
+import {
+  dataFolderOf,
+  isWholeNamespace,
+  locationOfClaim,
+  parseKey,
+  placeOf,
+  type StoredMount,
+  storedMounts,
+} from "../../data/mounts";
 import {
   describeHeir,
   describeSecretChange,
@@ -13,10 +24,9 @@ import {
   secretChanges,
 } from "../../data/secret-changes";
 import { unmountedProbe, unmountedProblems } from "../../live/unmounted";
-import { otherReleaseRefusals } from "../../data/other-releases";
 import { dataRefusals, foldersOf, hasFiles } from "../../data/refusals";
 import { arrivals } from "../../data/relocations";
-import { describeData } from "./describe";
+import { isLeftOut, namedReleases } from "../../named-releases";
 import type { ReleaseDataInputs } from "./resource";
 
 const REMOVE_MARKS = shellScripts(__dirname, "kind.sh")("remove_marks");
@@ -125,4 +135,72 @@ async function unmountedWarnings(reader: Reader, inputs: ReleaseDataInputs): Pro
     );
   });
   return (await Promise.all(warnings)).flat();
+}
+
+/** If a run for some releases recorded the edit of another one, the run that applies it would not be guarded. */
+function otherReleaseRefusals(declared: ReleaseDataInputs, live?: ReleaseDataInputs): string[] {
+  const inputs = ["volumes", "secrets", ...(live?.mounts ? (["mounts"] as const) : [])] as const;
+  const edited = inputs.flatMap((input) =>
+    Object.keys({ ...live?.[input], ...declared[input] }).filter(
+      (key) => !sameValue(live?.[input][key], declared[input][key]),
+    ),
+  );
+  const others = [...new Set(edited.map((key) => parseKey(key).release))].filter(isLeftOut);
+  if (others.length === 0) return [];
+  const all = command(
+    "up",
+    `${[...namedReleases(), ...others].join(" ")} --stack ${declared.stack}`,
+  );
+  return [`the volumes or secrets of ${others.join(" and ")} have changed too; run \`${all}\``];
+}
+
+/** One resource tracks the volumes of all releases. It changes no data. */
+function describeData({ op, inputs, live }: Change<ReleaseDataInputs>): Description[] {
+  const before = namedMounts(live);
+  const after = op === "delete" ? [] : namedMounts(inputs);
+  const added = after.filter((mount) => !before.some((old) => isSameMount(old, mount)));
+  const removed = before.filter((old) => !after.some((mount) => isSameMount(old, mount)));
+  const describeRemoval = (mount: StoredMount) => {
+    const place = placeOf(mount.source);
+    const isStillUsed = after.some(({ source }) => placeOf(source) === place);
+    // These include `volumes.erase`.
+    const mayBeErased = op === "update" && inputs.abandoned.includes(place);
+    return isStillUsed || mayBeErased
+      ? describeMount("unmount", mount)
+      : describeKept(mount, live!);
+  };
+  const verb = op === "update" ? "change" : "track";
+  return [
+    { verb, object: "the volumes and secrets of the releases", isMinor: true },
+    ...added.map((mount) => describeMount("mount", mount)),
+    ...removed.map(describeRemoval),
+  ];
+}
+
+const namedMounts = (inputs: ReleaseDataInputs | undefined) =>
+  storedMounts(inputs?.volumes ?? {}).filter(({ source }) => !isWholeNamespace(placeOf(source)));
+
+/** Whichever of the release's containers has it. */
+const isSameMount = (mount: StoredMount, other: StoredMount) =>
+  mount.release === other.release &&
+  mount.mountPath === other.mountPath &&
+  sameValue(mount.source, other.source);
+
+function describeMount(verb: string, { release, mountPath, source }: StoredMount): Description {
+  const subject = { release };
+  if ("path" in source) return { subject, verb, object: `the folder ${source.path}` };
+  return {
+    subject,
+    verb,
+    object: `the volume ${mountPath}${source.host ? ` on ${source.host}` : ""}`,
+  };
+}
+
+function describeKept(
+  { release, mountPath, source }: StoredMount,
+  { directory }: ReleaseDataInputs,
+): Description {
+  const { host, folder } = dataFolderOf(source, directory);
+  const where = host === undefined ? folder : `${host}:${folder}`;
+  return { subject: { release }, verb: "keep", object: `the data of ${mountPath} in ${where}` };
 }

@@ -1,5 +1,4 @@
-import type { HttpsApi} from "#components/kubernetes/live/api/https";
-import { withApi } from "#components/kubernetes/live/api/https";
+import { type HttpsApi, withApi } from "#components/kubernetes/live/api/https";
 import { containsUnknown } from "#provider/grpc/sentinels";
 import type { Kind, Live, Properties, Reader, Session } from "#provider/kind";
 import {

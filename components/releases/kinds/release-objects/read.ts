@@ -1,15 +1,19 @@
 import { HttpsApi } from "#components/kubernetes/live/api/https";
+import { enforcer } from "#components/kubernetes/policy-enforcer";
 import type { Session } from "#provider/kind";
 import { poll } from "#provider/poll";
 import { firstThenOthers } from "#provider/silence";
-import { RefusedError, SilentApiError } from "#components/kubernetes/live/api/api";
+import {
+  type KubernetesApi,
+  RefusedError,
+  SilentApiError,
+} from "#components/kubernetes/live/api/api";
 import { credentialsOf } from "#components/kubernetes/live/api/kubeconfig";
 import { type Lease } from "#components/data/lifecycle/lease";
 import type { Versions } from "../../upgrade/versions";
 import { foreignLease } from "./busy";
 import { resetContainers } from "./containers";
-import { ManifestError } from "../../live/manifest";
-import { policyWarnings } from "./policies";
+import { ManifestError, type Released } from "../../live/manifest";
 import { type Records, recordsOf, wasApplied } from "../../live/record";
 import type { ReleaseObjectsInputs } from "./resource";
 import { survey, type Surveyed } from "./survey";
@@ -112,3 +116,21 @@ export async function readRelease(
 }
 
 const expected = [SilentApiError, RefusedError, ManifestError];
+
+/** The API accepts a NetworkPolicy whether or not anything enforces it, so nothing else warns the owner. */
+export async function policyWarnings(
+  api: Pick<KubernetesApi, "get">,
+  release: string,
+  objects: readonly Released[],
+): Promise<string[]> {
+  const names = objects
+    .filter(({ kind }) => kind === "NetworkPolicy")
+    .map(({ metadata }) => metadata.name);
+  if (names.length === 0) return [];
+  const path = `/apis/apps/v1/namespaces/${enforcer.namespace}/daemonsets/${enforcer.name}`;
+  if ((await api.get(path)) !== undefined) return [];
+  return [
+    `releases.${release}: flannel enforces no NetworkPolicy, so the chart's (${names.join(", ")}) will block no traffic; ` +
+      "remove `networkPolicies: false` from `kubernetes`, or protect its pods with passwords and disable the policy in `values`",
+  ];
+}

@@ -3,13 +3,13 @@ import { differingFields } from "#components/kubernetes/live/api/differences";
 import type { KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
 import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
-import { at, isDeclaredStopped } from "../../charts/objects";
+import { at, isDeclaredStopped, listAt } from "../../charts/objects";
+import { isConfiguration, refersTo } from "../../charts/restarts";
 import { applyReleased, isWebhookDown, quotable } from "./applying";
 import { applyWithContainers, ownsContainers, withoutAddedValues } from "./containers";
 import { type Released, releasedObjects } from "../../live/manifest";
-import { outlivedPodsOf } from "#components/kubernetes/live/pods/replace";
+import { outlivedPodsOf, replaceablePods } from "#components/kubernetes/live/pods/replace";
 import { type Place, Resources, within } from "./resources";
-import { podsOnEdit } from "./stale-config";
 
 /** One object of a release and how it differs. */
 export interface Surveyed {
@@ -132,4 +132,34 @@ function refused(object: Released, refusal: RefusedError): Differences {
 function metadata(object: Readonly<Record<string, unknown>>, field: string): unknown {
   const { metadata } = object;
   return isMapping(metadata) ? metadata[field] : undefined;
+}
+
+/** The names of the pods that have started on the edited data of a ConfigMap or Secret, and would keep them after its repair. */
+async function podsOnEdit(
+  api: KubernetesApi,
+  path: string,
+  { kind, metadata }: Released,
+  differing: readonly string[],
+): Promise<string[]> {
+  if (!isConfiguration(kind) || !differing.some((field) => /^(data|binaryData)\b/.test(field)))
+    return [];
+  const live = await api.get<Fields>(path);
+  const pods = await replaceablePods(api, `/api/v1/namespaces/${metadata.namespace}/pods`);
+  return pods.filter((pod) => live && hasStartedOn(pod, live)).map((pod) => pod.metadata.name);
+}
+
+/** The API notes when somebody has set a key, but not when one was removed. Then every pod that uses the object counts. */
+function hasStartedOn(pod: object, edited: Fields): boolean {
+  const usesIt = refersTo(at(pod, "spec"), String(edited["kind"]), at(edited, "metadata.name"));
+  const [since = ""] = listAt(edited, "metadata.managedFields")
+    .filter(({ manager }) => !/^(helm|pulumi|croft)/i.test(String(manager)))
+    .map(({ time }) => String(time))
+    .sort();
+  // The API's timestamps sort as text. A container that does not run may have failed on the edit.
+  return (
+    usesIt &&
+    listAt(pod, "status.containerStatuses").some(
+      (status) => String(at(status, "state.running.startedAt") ?? since) >= since,
+    )
+  );
 }

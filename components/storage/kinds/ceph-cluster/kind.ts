@@ -1,23 +1,25 @@
-import type { Kind } from "#provider/kind";
+import type { Kind, Session } from "#provider/kind";
+import { shellScripts } from "#provider/shell-file";
 import { SilentError } from "#provider/silence";
 import { sha256 } from "#provider/text";
-import { ceph, until } from "../../live/commands";
-import { readClusterOrSilence } from "../../live/read-cluster";
+import { ceph, type CephCommand, until } from "../../live/commands";
+import { parseDisk, READ_DISK } from "../../live/disk";
+import { clearClusterCache, readClusterOrSilence } from "../../live/read-cluster";
+import { bootstrapRecord } from "../../live/session";
 import { bootstrap } from "./bootstrap";
-import { erase } from "./erase";
-import { describeImage, imageCommands } from "./image";
 import type { CephClusterInputs } from "./resource";
 import { served, describeServing } from "./serving";
 import {
   configCommands,
+  describeManagerPool,
+  describeOrchestrator,
+  effectiveConfig,
   flagCommands,
   keyCommands,
   maintenanceFlags,
   managerPoolCommands,
-  describeManagerPool,
   orchestratorCommands,
-  describeOrchestrator,
-  effectiveConfig,
+  splitOption,
 } from "./settings";
 import { isUpgraded, upgrade, upgradeRefusals } from "./upgrade";
 
@@ -140,4 +142,55 @@ export const kind: Kind<CephClusterInputs> = {
 /** A public key without its comment. */
 function bare(key: string): string {
   return key.split(/\s+/).slice(0, 2).join(" ");
+}
+
+/**
+ * The image that cephadm deploys daemons from. It is not among the declared options, because an upgrade sets it for one
+ * daemon after another, and for the whole cluster only at its end.
+ */
+const option = "global/container_image";
+
+type Config = Readonly<Record<string, string>>;
+
+/** The cluster's image, followed by the settings that override it: "quay.io/ceph/ceph:v20.2.4, osd.1: localhost/ceph:test". */
+function describeImage(image: string, live: Config): string {
+  const { [option]: global, ...overrides } = effectiveConfig({ [option]: image }, live);
+  const others = Object.entries(overrides).map(([key, own]) => `${splitOption(key).who}: ${own}`);
+  return [global, ...others.sort()].join(", ");
+}
+
+/** Makes this image the only one in the configuration. No daemon restarts: cephadm reads the option when it deploys one. */
+function imageCommands(image: string, live: Config): CephCommand[] {
+  const declared = { [option]: image };
+  return configCommands(effectiveConfig(declared, live), declared);
+}
+
+const script = shellScripts(__dirname, "kind.sh", { BOOTSTRAP_RECORD: bootstrapRecord });
+const REMOVE = script("remove_cluster");
+const EMPTY = script("empty_disk");
+
+/**
+ * Destroys a cluster: all daemons on all hosts, then the disks with this cluster's label, and no others.
+ * @throws Error if the inventory does not allow it
+ */
+async function erase(session: Session, inputs: CephClusterInputs): Promise<void> {
+  const { name, fsid, members, disks } = inputs;
+  if (!inputs.erase)
+    throw new Error(
+      `destroying the Ceph cluster of ${name} loses all its data; to allow that, add ${name} to ` +
+        "storage.erase in the inventory, run `npx croft up`, then destroy again",
+    );
+  clearClusterCache();
+  await Promise.all(
+    members.map(async (access) => {
+      session.progress(`removing daemons from ${access.host}`);
+      await session.run(access, { text: REMOVE, vars: { fsid } }, { timeoutSeconds: 600 });
+      for (const disk of disks[access.host] ?? []) {
+        const { stdout } = await session.probe(access, { text: READ_DISK, vars: { disk } });
+        const { real, holds, fsid: owner } = parseDisk(stdout);
+        if (holds !== "bluestore" || owner !== fsid || real === undefined) continue;
+        await session.run(access, { text: EMPTY, vars: { real } });
+      }
+    }),
+  );
 }

@@ -12,10 +12,8 @@ import type { ClusterFacts, OsdFacts } from "../../live/facts";
 import { oneAtATime } from "../../live/health-gate";
 import { readCluster, readClusterOrSilence } from "../../live/read-cluster";
 import type { Needed } from "../../live/stopped-daemons";
-import { addCommands } from "./add";
-import { leave } from "./leave";
-import { clearLeftovers } from "./leftovers";
-import { osdOf, readDisk, removedRefusal } from "./locate";
+import { addCommands, clearLeftovers } from "./add";
+import { leave, osdOf, readDisk, removedRefusal } from "./locate";
 import type { CephOsdInputs } from "./resource";
 
 const script = shellScripts(__dirname, "kind.sh");

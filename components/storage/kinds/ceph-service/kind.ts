@@ -4,12 +4,16 @@ import { answering, ceph, type CephCommand, orchestrated, until } from "../../li
 import type { ClusterFacts } from "../../live/facts";
 import { readCluster, noManager } from "../../live/read-cluster";
 import { type Needed, stoppedDaemons } from "../../live/stopped-daemons";
-import { electionCommands, neverLeading } from "./election";
-import { hostsRunning } from "./living";
-import { awaitReconfiguredOsds, runningOsds } from "./reconfiguration";
+import {
+  awaitReconfiguredOsds,
+  electionCommands,
+  hostsRunning,
+  liveSpecification,
+  neverLeading,
+  runningOsds,
+} from "./reconfiguration";
 import type { CephServiceInputs } from "./resource";
 import { dead, listed, removal, restart } from "./restart";
-import { liveSpecification } from "./specification";
 
 /** Hosts that run it. An offline one counts as declared, since its daemon will start together with the host. */
 function runningOn(facts: ClusterFacts, { members, service, hosts }: CephServiceInputs): string[] {

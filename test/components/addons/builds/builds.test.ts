@@ -5,12 +5,12 @@ import { partsNamed, partsOf } from "#commands/release-versions";
 import {
   buildOptions,
   renderRegistries,
-} from "#components/addons/builds/kinds/built-images/options";
+} from "#components/addons/builds/kinds/built-images/building";
 import { kind } from "#components/addons/builds/kinds/built-images/kind";
 import type { BuiltImagesInputs } from "#components/addons/builds/kinds/built-images/resource";
 import { readContext } from "#components/addons/builds/live/context";
 import { missingBuilds } from "#components/addons/builds/missing";
-import { prepareBuilds } from "#components/addons/builds/prepare";
+import { prepareBuilds } from "#components/addons/builds/layer";
 import { buildOf } from "#components/releases/schema/build";
 import { buildsArtifactFaults } from "#components/addons/builds/plan";
 import { withoutAccess } from "#provider/address-book";

@@ -10,7 +10,7 @@ import { upsPasswordFaults } from "#components/addons/ups/validate";
 import { layers } from "#components/layers";
 import { planUps } from "#components/addons/ups/plan";
 import { renderDriver, renderMonitor } from "#components/addons/ups/render-nut";
-import { unitTexts } from "#components/addons/ups/render-units";
+import { unitTexts } from "#components/addons/ups/render-scripts";
 import { twinOverlay } from "#test/support/twin-overlay";
 import { readSite } from "#inventory/read";
 import { ancestors } from "#test/support/graph";

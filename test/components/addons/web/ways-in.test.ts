@@ -1,8 +1,8 @@
 /** The owner's domain, a tunnel and further home networks. test/lab/web/ways-in.test.ts has the real Traefik, lego and Tailscale. */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import { connectorFaults } from "#components/addons/network-policies/connector";
 import { forwardingAdvice, planExposure } from "#components/site/exposure";
-import { connectorFaults } from "#components/addons/network-policies/index";
 import { planPolicies } from "#components/addons/network-policies/plan";
 import { factsOf } from "#components/releases/charts/facts";
 import { ingressEdits } from "#components/releases/charts/ingress";

@@ -1,7 +1,7 @@
 /** What `backups.copyTo` adds to a site. copy.test.ts runs the scripts. */
 import { expect, test } from "vitest";
 import { parseRestore } from "#commands/restore/command";
-import { parseCopies } from "#commands/restore/copies";
+import { parseCopies } from "#commands/restore/copy";
 import { kind } from "#components/data/backups/kinds/backup-bucket/kind";
 import { planCopy } from "#components/data/backups/plan-copy";
 import { access } from "#test/provider/support/world";

@@ -17,7 +17,7 @@ import { restoreState } from "#commands/restore/state";
 import { kind } from "#components/data/backups/kinds/backup-bucket/kind";
 import { copyPassphrase, copyScriptPath } from "#components/data/backups/live/bucket";
 import { planCopy } from "#components/data/backups/plan-copy";
-import { renderCopyScript } from "#components/data/backups/render-copy";
+import { renderCopyScript } from "#components/data/backups/bucket-copy";
 import { access } from "#test/provider/support/world";
 import { has } from "#test/support/prerequisites";
 import { S3Server } from "#test/support/s3-server";

@@ -4,7 +4,7 @@
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
-import { restart } from "#commands/restart/restart";
+import { restart } from "#commands/restart/command";
 import { has } from "#test/support/prerequisites";
 import { borgSite, lastCopy } from "./support/borg-site";
 import { SimulatedBorg } from "./support/simulated-borg";

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { factsOf } from "#components/releases/charts/facts";
 import { postRender } from "#components/releases/charts/post-render";
-import { unservedWarnings } from "#components/releases/charts/unserved";
+import { unservedWarnings } from "#components/releases/charts/validate";
 import { isForeign } from "#components/releases/kinds/chart-volumes/plan";
 import type { Released } from "#components/releases/live/manifest";
 import { chartClaims } from "#components/data/volumes/charts";

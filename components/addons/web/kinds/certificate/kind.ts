@@ -1,10 +1,10 @@
+import { Resolver } from "node:dns/promises";
 import type { Kind } from "#provider/kind";
 import { SilentError } from "#provider/silence";
 import { readyControlPlane } from "#components/kubernetes/live/membership/members";
 import { ensureCertificate, listCertificates, script } from "../../live/acme/issue";
 import { observeCertificate } from "../../live/acme/observe";
 import type { CertificateInputs } from "../../live/acme/inputs";
-import { shadowWarnings } from "./shadowed";
 
 const REMOVE = script("remove_certificate");
 
@@ -46,3 +46,26 @@ export const kind: Kind<CertificateInputs> = {
     await session.run(through, { text: REMOVE, vars: { place: secret } });
   },
 };
+
+/** Warns of the public records that the site's DNS servers would hide, since they answer for this name with addresses alone. */
+async function shadowWarnings({
+  name,
+  resolvers,
+}: NonNullable<CertificateInputs["shadowed"]>): Promise<string[]> {
+  const resolver = new Resolver({ timeout: 2000, tries: 1 });
+  resolver.setServers(resolvers);
+  const [a, aaaa, mx] = await Promise.all(
+    ["A", "AAAA", "MX"].map((type) =>
+      resolver.resolve(name, type).then(
+        () => true,
+        () => false,
+      ),
+    ),
+  );
+  const hidden = [...(a || aaaa ? ["website"] : []), ...(mx ? ["mail records"] : [])];
+  if (hidden.length === 0) return [];
+  return [
+    `the site's DNS servers will answer for ${name} itself, which hides its public ${hidden.join(" and ")} from the home; ` +
+      `to prevent that, write \`domain: home.${name}\` in \`web\`, or give the domain itself neither the start page nor a \`page\``,
+  ];
+}

@@ -1,7 +1,7 @@
 import { setTimeout as pause } from "node:timers/promises";
-import { backUpRelease } from "#commands/backup/release";
+import { backUpRelease } from "#commands/backup/command";
 import { move } from "#commands/move/move";
-import { checkVersions } from "#commands/move/prepare";
+import { checkVersions } from "#commands/move/engine";
 import { restore } from "#commands/restore/restore";
 import { rollback } from "#commands/rollback/rollback";
 import { releasesScriptPath } from "#components/data/backups/live/places";

@@ -1,2 +1,0 @@
-/** What commands use of this layer. */
-export { announcers } from "./plan";
