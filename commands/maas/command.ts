@@ -6,7 +6,7 @@ import type { MaasSite } from "../../devices/maas/remarks";
 import { InventoryError } from "../../inventory/inventory-error";
 import { textsOf } from "../../inventory/load";
 import { examine, noIncludes, type Texts } from "../../inventory/read";
-import type { Source } from "../../inventory/source";
+import { valueAt } from "../../inventory/source";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
 import { passwordsOf } from "../device-passwords";
@@ -67,18 +67,14 @@ export function maasSiteOf(texts: Texts): MaasSite {
   const { source, draft, faults } = examine(layers, texts);
   const own = faults.filter(({ path }) => /^(site|maas)\b/.test(path));
   if (own.length > 0) throw new InventoryError(own);
-  const facts = maasSection.facts(sectionOf(source));
+  const facts = maasSection.schema.parse(valueAt(source.value, ["maas"]));
   if (facts === undefined) throw new Error(missingSectionReason(texts));
   return { name: draft.inventory.site ?? "", maas: facts, hosts: draft.hosts };
 }
 
-function sectionOf({ value }: Source): Parameters<typeof maasSection.facts>[0] {
-  return (value as { maas?: Parameters<typeof maasSection.facts>[0] }).maas;
-}
-
 /** An overlay that moves hosts removes `maas`, so that a twin cannot release the real machines that it copies. */
 function missingSectionReason({ inventory, readIncluded = noIncludes }: Texts): string {
-  return sectionOf(examine(layers, { inventory, readIncluded }).source) === undefined
+  return valueAt(examine(layers, { inventory, readIncluded }).source.value, ["maas"]) === undefined
     ? `${inventory.file} has no section \`maas\`; add it with the \`url\` of MaaS`
     : "CROFT_OVERLAY names other hosts than those that MaaS installs; unset it, or use another shell than the lab's";
 }

@@ -13,9 +13,6 @@ import { sorted, sortedEntries, sortedMapping } from "../../inventory/sorted-ent
 
 export type Storage = NonNullable<ReturnType<typeof storageSection.facts>>;
 export type Filesystem = Storage["filesystem"];
-/** An RBD image, which one host at a time mounts. */
-export type VirtualDisk = NonNullable<Storage["virtualDisks"]>[number];
-
 export const defaults = {
   /** Two copies can be lost without losing data. Also Ceph's default. */
   replicas: 3,

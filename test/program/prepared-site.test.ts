@@ -27,8 +27,8 @@ test("the first preview of pi names its host keys, its lock file and its secrets
     ...["pi1", "pi2", "pi3", "pi4"].map((host) => `trust --stack STACK ${host}`),
     "lock",
     "config set --secret croft:secretSeed",
-    "config set --secret croft:backupPassphrase",
     "secret set grafanaPassword",
+    "config set --secret croft:backupPassphrase",
   ]));
 
 test("it names only what is still missing", () => {

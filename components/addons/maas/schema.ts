@@ -5,8 +5,6 @@ import { httpUrl, text, oneOf } from "#inventory/schema/texts";
 import { section } from "#inventory/sections";
 import { sorted } from "#inventory/sorted-entries";
 
-export type Maas = z.output<typeof schema>;
-
 const schema = z
   .strictObject({
     url: httpUrl("http://192.168.1.2:5240/MAAS", { path: true })

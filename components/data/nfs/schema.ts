@@ -2,8 +2,6 @@ import { z } from "zod";
 import { mountPoint } from "#inventory/schema/texts";
 import { section } from "#inventory/sections";
 
-export type Nfs = z.output<typeof schema>;
-
 const schema = z
   .strictObject({
     host: z

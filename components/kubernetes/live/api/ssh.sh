@@ -9,7 +9,7 @@ request_api() {
   scratch
   umask 077
   for part in certificate key; do
-    sed -n "s/^ *client-$part-data: //p" "$KUBECONFIG" | base64 -d
+    sed -n "s/^ *client-$part-data: //p" "$etc/admin.conf" | base64 -d
   done >"$tmp/client.pem"
   set -- --cacert "$etc/pki/ca.crt" --cert "$tmp/client.pem" -H "Accept: $accept" -w '\n%{http_code}'
   [ -z "$type" ] || set -- "$@" -H "Content-Type: $type" --data-binary @-

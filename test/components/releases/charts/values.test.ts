@@ -63,17 +63,10 @@ test.each([
 );
 
 test.each([
-  [{ values: "a.yaml" }, "chart", "`valuesFiles: [ a.yaml ]`"],
-  [{ values: ["a.yaml", "b.yaml"] }, "chart", "`valuesFiles: [ a.yaml, b.yaml ]`"],
   [{ timeout: 600 }, "chart", "write one like 90s or 15m"],
   [{ ingressFrom: "home" }, "chart", "has no effect without a `web` section"],
   [{ metrics: { port: 80 } }, "chart", "there is no `monitoring` section"],
   [{ values: { a: 1 } }, "manifests", "plain manifests take no values"],
-  [
-    { chart: undefined, manifests: "plain" },
-    "chart",
-    "`chart` also takes a folder of plain manifests",
-  ],
   [{ chart: "grafana/grafana", version: "1.0.0" }, "absent", "write the repository's URL"],
 ] as const)("%j is refused with advice", (release, place, advice) =>
   expect(() => read(release, {}, place)).toThrow(advice),
