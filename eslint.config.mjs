@@ -127,7 +127,7 @@ const importRule = (faultOf) => ({
       const name = source?.value ?? "";
       if (!/^[.#]/.test(name)) return;
       const imported = name.startsWith("#")
-        ? name.slice(1).replace(/\/index$/, "")
+        ? name.slice(1)
         : moduleAt(resolve(dirname(filename), name));
       const message = faultOf(moduleAt(filename), imported, name);
       if (message !== undefined) report({ node: source, message });
@@ -156,13 +156,6 @@ const layerOrder = importRule((importer, imported) => {
   const isEarlier = !within(importer, basics) && rankOf(other) <= rankOf(own);
   if (isEarlier || laterLayers[from]?.includes(to)) return undefined;
   return `${from} may not import ${to}, because ${other} comes after ${own}; move what both need into ${own} or below`;
-});
-
-/** What a layer offers to commands stands in its index.ts. The layers themselves import each other's modules. */
-const publicModules = importRule((from, to) => {
-  const layer = within(to, `components/${groups}/*`) ?? within(to, "components/*");
-  if (!within(from, "commands") || layer === undefined || layer === to) return undefined;
-  return `${from} may not import ${to}; export what it needs from ${layer}/index.ts`;
 });
 
 const shortImports = importRule((_from, to, name) =>
@@ -198,15 +191,15 @@ export default tseslint.config(
         rules: {
           folders,
           "layer-order": layerOrder,
-          "public-modules": publicModules,
           "short-imports": shortImports,
         },
       },
     },
     rules: {
+      // Prettier wraps the code, and leaves comments alone.
+      "max-len": ["error", { code: 1000, comments: 100, ignoreUrls: true }],
       "croft/folders": "error",
       "croft/layer-order": "error",
-      "croft/public-modules": "error",
       "croft/short-imports": "error",
       "no-restricted-syntax": [
         "error",
@@ -232,7 +225,7 @@ export default tseslint.config(
   ),
   forbid(
     [
-      "components/{*,{data,addons,site}/*}/{plan,schema,prepare}.ts",
+      "components/{*,{data,addons,site}/*}/{layer,plan,schema}.ts",
       "components/{*,{data,addons,site}/*}/{render,validate}*.ts",
       "components/{*,{data,addons,site}/*}/{schema,render,validate}/*.ts",
       "components/data/shared-files.ts",

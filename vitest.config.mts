@@ -14,8 +14,16 @@ const containing = (pattern: RegExp) =>
 /** An integration test is one that asks for a prerequisite with `has(...)` or `needs(...)`. */
 const integration = containing(/support\/prerequisites"/);
 const slow = Object.keys(slowIntegrationTests).map((name) => `test/${name}.test.ts`);
-/** These try every case of a kind, and need nothing but time. They run with the integration tests. */
-const sweeps = ["test/inventory/mutations.test.ts"];
+/**
+ * These need nothing but time, and run with the integration tests: they try every case of a kind,
+ * or compile and run a user's project.
+ */
+const sweeps = [
+  "inventory/mutations",
+  "inventory/properties",
+  "components/any-site",
+  "sdk/library",
+].map((name) => `test/${name}.test.ts`);
 const units = files.filter((file) => !integration.includes(file) && !sweeps.includes(file));
 const withoutLinux = process.platform === "linux" ? [] : units.filter(needsLinux);
 const runnable = units.filter((file) => !withoutLinux.includes(file));
@@ -33,9 +41,12 @@ const onWorkstation = {
 /** package.json maps these imports to the build, and tests run the sources. */
 const resolve = { alias: [{ find: /^#(.*)/, replacement: `${import.meta.dirname}/$1.ts` }] };
 
+/** A line for each of the unit tests' files would bury the result. */
+const reporter = process.env["npm_lifecycle_event"] === "test:unit" ? "dot" : "default";
+
 export default defineConfig({
   test: {
-    reporters: ["default", new SkippedReporter(withoutLinux)],
+    reporters: [reporter, new SkippedReporter(withoutLinux)],
     projects: [
       {
         resolve,

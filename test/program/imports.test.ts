@@ -13,9 +13,11 @@ type Imports = ReadonlyMap<string, readonly string[]>;
 
 function importsOf(file: string): string[] {
   const text = readFileSync(join(root, file), "utf8");
-  const found = text.matchAll(/\b(?:from |import[ (]\s*)"(\.[^"]*?)(?:\.js)?"/g);
+  const found = text.matchAll(/\b(?:from |import[ (]\s*)"([.#][^"]*?)(?:\.js)?"/g);
   return [...found].map(([, path]) => {
-    const module = join(dirname(file), `${path}.ts`);
+    const module = path!.startsWith("#")
+      ? `${path!.slice(1)}.ts`
+      : join(dirname(file), `${path}.ts`);
     return existsSync(join(root, module)) ? module : module.replace(/\.ts$/, "/index.ts");
   });
 }
@@ -47,9 +49,7 @@ test("no circle of imports joins inventory, components, artifacts or other folde
   expect(circles(imports)).toEqual([]);
 });
 
-test("words that import the type Site would close one", () => {
-  const spoilt = new Map(imports).set("components/addons/maas/schema.ts", ["inventory/site.ts"]);
-  expect(circles(spoilt)).toContain(
-    "inventory/site.ts > components/schema.ts > components/addons/maas/schema.ts > inventory/site.ts",
-  );
+test("an inventory that imported the layers would close one", () => {
+  const spoilt = new Map(imports).set("inventory/site.ts", ["components/layer.ts"]);
+  expect(circles(spoilt)).toContain("inventory/site.ts > components/layer.ts > inventory/site.ts");
 });

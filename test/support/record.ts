@@ -159,8 +159,8 @@ export async function record(
   let outputs: Record<string, unknown> = {};
   const secretOutputs: string[] = [];
   // The SDK takes a stack trace of every promise, and vitest's formatter would map each one to the sources.
-  const { prepareStackTrace } = Error;
-  Error.prepareStackTrace = String;
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Object.assign(Error, { prepareStackTrace: String, stackTraceLimit: 0 });
   await pulumi.runtime.runInPulumiStack(async () => {
     try {
       for (const [name, value] of Object.entries((program() as object | undefined) ?? {})) {
@@ -173,7 +173,7 @@ export async function record(
     }
   });
   await registrations();
-  Error.prepareStackTrace = prepareStackTrace;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
   if (thrown.length > 0) throw thrown[0];
   const { recorded, duplicates } = monitor;
   faults.push(...duplicates.map((label) => `used twice: ${label}`));

@@ -6,6 +6,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { kind } from "#components/releases/kinds/release-data/kind";
 import type { ReleaseDataInputs } from "#components/releases/kinds/release-data/resource";
 import { ancestors } from "../../support/graph";
+import type { Recording } from "../../support/record";
 import { recordingOf, stackDocument } from "../../support/stacks";
 import { StandInHost } from "../kubernetes/stand-in-host";
 
@@ -16,8 +17,15 @@ const wiki = (programs: object, more = {}) => ({
 });
 const before = wiki({ db });
 
-const recorded = (releases: object, more = {}) =>
-  recordingOf({ ...stackDocument("lab"), releases, ...more });
+/** Most tests start from the same few inventories. */
+const recordings = new Map<string, Promise<Recording>>();
+
+function recorded(releases: object, more = {}): Promise<Recording> {
+  const key = JSON.stringify([releases, more]);
+  if (!recordings.has(key))
+    recordings.set(key, recordingOf({ ...stackDocument("lab"), releases, ...more }));
+  return recordings.get(key)!;
+}
 
 /** What the kind reports for a change. @param filled claims that have data; undefined if their directory is unavailable */
 async function change(from: object, to: object, filled: string[] | undefined, more = {}) {
