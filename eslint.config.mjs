@@ -4,7 +4,10 @@ import tseslint from "typescript-eslint";
 const schemas = ["components/*/schema", "components/(data|addons)/*/schema"];
 const site = ["inventory", "artifacts", "devices", "provider", "components"];
 
-/** What each folder may import besides itself. For a file, the first entry that contains it counts; without one, nothing is allowed. */
+/**
+ * What each folder may import besides itself. For a file, the first entry that contains it counts;
+ * without one, nothing is allowed.
+ */
 const allowed = {
   inventory: ["types"],
   artifacts: ["inventory", ...schemas],
@@ -64,7 +67,10 @@ const allowed = {
 /** The folders of components/ that only group layers and modules. */
 const groups = "(common|data|addons|site)";
 
-/** The order inside components/, whatever their groups are. A folder or module may import only those before it. */
+/**
+ * The order inside components/, whatever their groups are. A folder or module may import only those
+ * before it.
+ */
 const layers = [
   ...["maas", "host", "mesh", "loadbalancer", "dns", "kubernetes", "metrics-server", "storage"],
   ...["nfs", "shared-files", "volumes", "service-addresses", "registries", "lifecycle", "releases"],
@@ -84,14 +90,16 @@ const overviews = /^[^/]+\/(layer$|health(\/|$))/;
 
 /** Imports against that order that are intended, as paths below components/ and its groups. */
 const laterLayers = {
-  // A host has one resource for the packages of all layers, because apt cannot run twice at a time. And `state: stopped` is an
-  // input of its Machine, which asks the layers above whether they can spare the host.
+  // A host has one resource for the packages of all layers, because apt cannot run twice at a time.
+  // And `state: stopped` is an input of its Machine, which asks the layers above whether they can
+  // spare the host.
   "host/managed-host": ["layers", "power/switching"],
   "host/kinds/machine/kind": ["power/stopped-host"],
   // The check is made of the topics of all layers, and some of them show a release's diagnosis.
   "health/check": ["layers"],
   "health-topic": ["releases/diagnosis/diagnose"],
-  // Load balancers and DNS servers come before the cluster, but their configuration lists what runs on it.
+  // Load balancers and DNS servers come before the cluster, but their configuration lists what runs
+  // on it.
   "loadbalancer/plan": ["ports/exposed-ports", "storage/objects", "web/access"],
   "dns/plan": ["web/plan"],
   // An alert names the hosts that are to be backed up.
@@ -109,15 +117,20 @@ const laterLayers = {
   "storage/kinds/ceph-remount/kind": ["backups/live/places"],
 };
 
-/** The beginning of a path that a pattern matches. `*` is one name, and `$` excludes what lies below it. */
+/**
+ * The beginning of a path that a pattern matches. `*` is one name, and `$` excludes what lies below
+ * it.
+ */
 const within = (path, pattern) =>
   new RegExp(`^${pattern.replaceAll("*", "[^/]+")}(?=/|$)`).exec(path)?.[0];
 
 const moduleAt = (file) => relative(import.meta.dirname, file).replace(/\.[jt]s$/, "");
 
 /**
- * A rule for imports within the project. `no-restricted-imports` sees no `import()`, and cannot tell which folder "../commands" is.
- * @param faultOf takes the importing module, the imported one and its name as written, and returns what is wrong, if anything
+ * A rule for imports within the project. `no-restricted-imports` sees no `import()`, and cannot
+ * tell which folder "../commands" is.
+ * @param faultOf takes the importing module, the imported one and its name as written, and returns
+ * what is wrong, if anything
  */
 const importRule = (faultOf) => ({
   create: ({ filename, report }) => ({
@@ -162,7 +175,10 @@ const shortImports = importRule((_from, to, name) =>
   name.startsWith("../../../") ? `this climbs three folders or more; write #${to}` : undefined,
 );
 
-/** Modules of `files` may not import what matches; of several entries for one file the last one counts. */
+/**
+ * Modules of `files` may not import what matches; of several entries for one file the last one
+ * counts.
+ */
 const forbid = (files, regex, message) => ({
   files,
   rules: { "no-restricted-imports": ["error", { patterns: [{ regex, message }] }] },

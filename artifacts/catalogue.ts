@@ -15,9 +15,14 @@ export interface ArtifactRow {
   readonly kind: ArtifactKind;
   /** Upstream URL; for an image, its full reference: "registry.k8s.io/pause:3.10.2". */
   readonly source: string;
-  /** URL at which upstream publishes the SHA-256, alone or as a line of a list. @default absent: none is published */
+  /**
+   * URL at which upstream publishes the SHA-256, alone or as a line of a list.
+   * @default absent: none is published
+   */
   readonly checksum?: string;
-  /** Not published, so its hash cannot be fetched from upstream. @default absent: it is published */
+  /**
+   * Not published, so its hash cannot be fetched from upstream. @default absent: it is published
+   */
   readonly unpublished?: true;
 }
 
@@ -129,13 +134,16 @@ function images(v: Versions): Draft[] {
       v.localPathProvisioner,
       `docker.io/rancher/local-path-provisioner:v${v.localPathProvisioner}`,
     ),
-    // Croft's own image is published nowhere, so a site needs a registry that holds it, for example the mirror. No
-    // public registry can have a name that ends in .internal.
+    // Croft's own image is published nowhere, so a site needs a registry that holds it, for example
+    // the mirror. No public registry can have a name that ends in .internal.
     { ...image("visits", v.visits, `croft.internal/visits:${v.visits}`), unpublished: true },
   ];
 }
 
-/** The images of releases, named by their repository. One that has a row already, or a digest in the inventory, needs none. */
+/**
+ * The images of releases, named by their repository. One that has a row already, or a digest in the
+ * inventory, needs none.
+ */
 function releaseImages(v: Versions): Draft[] {
   const known = new Set(images(v).map(({ source }) => source));
   return (v.images ?? []).flatMap((image): Draft[] => {

@@ -4,7 +4,8 @@ import { chartOnMirror, sha256Of, type WantedChart } from "./charts";
 import { isDockerHub, Registries } from "./registry";
 
 /**
- * The .tgz of a published chart, from the site's mirror if it holds it, else from the chart's registry or repository.
+ * The .tgz of a published chart, from the site's mirror if it holds it, else from the chart's
+ * registry or repository.
  * @throws Error if the chart is not found there, or does not match its digest
  */
 export async function downloadChart(
@@ -33,7 +34,10 @@ interface Manifest {
   readonly layers?: readonly { readonly mediaType: string; readonly digest: string }[];
 }
 
-/** @see helm.sh, "Use OCI-based registries", and HIP 6 for the types and for "+" in versions, which tags cannot have */
+/**
+ * @see helm.sh, "Use OCI-based registries", and HIP 6 for the types and for "+" in versions, which
+ * tags cannot have
+ */
 async function fromRegistry(
   { url, version }: PublishedChart,
   registries: Registries,
@@ -97,7 +101,10 @@ async function fromRepository(
   return verified(await registries.file(place), entry.digest, place);
 }
 
-/** An index may refer to a registry, as Bitnami's does: "oci://registry-1.docker.io/bitnamicharts/nginx:18.2.5" */
+/**
+ * An index may refer to a registry, as Bitnami's does:
+ * "oci://registry-1.docker.io/bitnamicharts/nginx:18.2.5"
+ */
 function chartAt(place: string, listedVersion: string): PublishedChart {
   const { host, pathname } = new URL(place);
   const [tagged = "", digest] = pathname.split("@");

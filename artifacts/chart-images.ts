@@ -9,7 +9,8 @@ export interface ChartImages {
 }
 
 /**
- * Adds the rows of the charts' images. One that cannot be read is only a warning, since the chart may have a login of its own.
+ * Adds the rows of the charts' images. One that cannot be read is only a warning, since the chart
+ * may have a login of its own.
  * @param others the rows of the releases from images @param known rows of the current lock file
  */
 export async function withChartImages(

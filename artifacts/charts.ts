@@ -30,7 +30,9 @@ export function chartOnMirror(chart: PublishedChart): string {
   return chartFile(chart).slice("artifacts/".length);
 }
 
-/** The published charts of an inventory. @param inventory as parsed from YAML; it may have faults */
+/**
+ * The published charts of an inventory. @param inventory as parsed from YAML; it may have faults
+ */
 export function chartsIn(inventory: unknown): WantedChart[] {
   const { releases, artifacts } = (inventory ?? {}) as {
     releases?: Record<string, { chart?: unknown; version?: unknown } | null> | null;
@@ -45,8 +47,8 @@ export function chartsIn(inventory: unknown): WantedChart[] {
 }
 
 /**
- * Puts every wanted chart into the project, verified against its locked hash, and removes those that no inventory uses any
- * more.
+ * Puts every wanted chart into the project, verified against its locked hash, and removes those
+ * that no inventory uses any more.
  *
  * @param known rows of the current lock file
  * @param download fetches a chart that is not in the project

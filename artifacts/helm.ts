@@ -1,4 +1,7 @@
-/** The Helm CLI, with which the workstation renders charts. Pulumi's plugin installs them with its own copy of Helm's library. */
+/**
+ * The Helm CLI, with which the workstation renders charts. Pulumi's plugin installs them with its
+ * own copy of Helm's library.
+ */
 import { spawnSync } from "node:child_process";
 import { renameSync } from "node:fs";
 import { homedir } from "node:os";
@@ -9,7 +12,10 @@ import { workstationVersions } from "./versions";
 
 const { helm: version } = workstationVersions;
 
-/** The archive with the CLI, the file with its SHA-256, and the CLI's path in it. The arguments are named as in Node.js. */
+/**
+ * The archive with the CLI, the file with its SHA-256, and the CLI's path in it. The arguments are
+ * named as in Node.js.
+ */
 export function helmRelease(platform: string, processor: string) {
   const target = `${platform}-${processor === "x64" ? "amd64" : processor}`;
   const url = `https://get.helm.sh/helm-v${version}-${target}.tar.gz`;
@@ -23,7 +29,10 @@ const ownFolder = (env: NodeJS.ProcessEnv) =>
     `helm-${version}`,
   );
 
-/** The downloaded CLI, or else one on the PATH. It has to be Helm 3 like the plugin's, and 3.13 has added `--dry-run=server`. */
+/**
+ * The downloaded CLI, or else one on the PATH. It has to be Helm 3 like the plugin's, and 3.13 has
+ * added `--dry-run=server`.
+ */
 export function findHelm(env: NodeJS.ProcessEnv = process.env): string | undefined {
   return [join(ownFolder(env), "helm"), "helm"].find((binary) => {
     const { stdout } = spawnSync(binary, ["version", "--short"], { env });

@@ -31,7 +31,8 @@ interface Configuration extends Platform {
  * One entry for each of Croft's architectures that an image has. All get the digest of the index.
  *
  * @param reference a tag, or "sha256:..."
- * @param wanted those whose configuration is read, since Docker Hub counts each as a pull. If the image has none of them, its
+ * @param wanted those whose configuration is read, since Docker Hub counts each as a pull. If the
+ * image has none of them, its
  *   first is read, because rows without any configuration say nothing about the architectures.
  * @throws Error if it cannot be read, or has none of Croft's architectures
  */
@@ -54,7 +55,9 @@ export async function readImage(
   return facts;
 }
 
-/** When an image was built; undefined if it does not say. The parameters are those of `readImage`. */
+/**
+ * When an image was built; undefined if it does not say. The parameters are those of `readImage`.
+ */
 export async function readCreated(
   registries: Registries,
   repository: string,

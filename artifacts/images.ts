@@ -7,7 +7,10 @@ import type { LockRow } from "./lock";
 import type { ArtifactSources } from "./resolve";
 import { withCause } from "./upstream";
 
-/** The name and version of an image's rows. An image with its digest in the inventory may have rows, and needs none. */
+/**
+ * The name and version of an image's rows. An image with its digest in the inventory may have rows,
+ * and needs none.
+ */
 export function rowOf({ repository: name, tag, sha256 }: ImageReference) {
   const version = sha256 === undefined ? tag : `${tag}@sha256:${sha256}`;
   return { name, version, source: `${name}:${version}` };
@@ -50,8 +53,8 @@ const isFromMirror = (locked: readonly LockRow[], source: string) =>
   locked.some((row) => row.source !== source || row.sha256 !== locked[0]!.sha256);
 
 /**
- * The digest that an image's tag had in its registry when it was pinned. Undefined if it is not locked, or if its rows are a
- * mirror's or those of one of Croft's own images.
+ * The digest that an image's tag had in its registry when it was pinned. Undefined if it is not
+ * locked, or if its rows are a mirror's or those of one of Croft's own images.
  */
 export function pinnedDigest(sources: ArtifactSources, image: ImageReference): string | undefined {
   const row = rowOf(image);
@@ -60,7 +63,8 @@ export function pinnedDigest(sources: ArtifactSources, image: ImageReference): s
 }
 
 /**
- * Lock rows for the images of releases. A locked digest is kept, and an image is read only once for each architecture that is wanted.
+ * Lock rows for the images of releases. A locked digest is kept, and an image is read only once for
+ * each architecture that is wanted.
  *
  * @param known rows of the current lock file
  * @returns with `unread`, a message for each image that has its digest but could not be read

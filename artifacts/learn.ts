@@ -4,7 +4,10 @@ import { rowKey, type LockRow } from "./lock";
 import { Registries } from "./registry";
 import { Upstream, withCause } from "./upstream";
 
-/** Result of querying upstream: rows to write, and an error message for each row whose hash could not be fetched. */
+/**
+ * Result of querying upstream: rows to write, and an error message for each row whose hash could
+ * not be fetched.
+ */
 export interface Learned {
   readonly rows: readonly LockRow[];
   readonly missed: readonly string[];
@@ -27,8 +30,8 @@ export async function learnHash(
 }
 
 /**
- * Lock rows for everything that is wanted, and for nothing else. A hash that is already locked is kept and not fetched
- * again: the lock file exists to refuse a version whose bytes change upstream.
+ * Lock rows for everything that is wanted, and for nothing else. A hash that is already locked is
+ * kept and not fetched again: the lock file exists to refuse a version whose bytes change upstream.
  *
  * @param known rows of the current lock file
  * @param fetchHash returns the hash of a row

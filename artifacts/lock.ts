@@ -12,13 +12,15 @@ export interface LockRow {
   readonly version: string;
   /** "all" for a Helm chart. */
   readonly architecture: Architecture | "all";
-  /** Where the bytes came from: an upstream URL or reference, or "built from <module>@<version>". */
+  /**
+   * Where the bytes came from: an upstream URL or reference, or "built from <module>@<version>".
+   */
   readonly source: string;
   /** 64 hexadecimal digits: hash of the file, or digest of the image's manifest. */
   readonly sha256: string;
   /**
-   * The VOLUME paths of a release's image. An image with this field in any row has rows for exactly the architectures that it is
-   * built for.
+   * The VOLUME paths of a release's image. An image with this field in any row has rows for exactly
+   * the architectures that it is built for.
    * @default absent: only the digest is known
    */
   readonly volumes?: readonly string[] | undefined;

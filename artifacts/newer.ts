@@ -38,14 +38,18 @@ const tagPattern =
 const buildCounter = /(^-|-(?:r|ls|rc|alpha|beta)\.?)\d+(?=(?:-ls\d+)?$)/g;
 /** A commit's hash has no order. A date or a Unix time in its place has one. */
 const commitHash = /(?<=[-_.]g?)(?!(?:20\d{6,}|1\d{9})\b)[\da-f]{7,}(?=$|[-_.])/g;
-/** linuxserver's "5.2.0_v2.0.12-ls455" has the version of a library, of which only the major one is a choice. */
+/**
+ * linuxserver's "5.2.0_v2.0.12-ls455" has the version of a library, of which only the major one is
+ * a choice.
+ */
 const libraryVersion = /^(_v\d+)[\d.]+(?=-ls)/;
 
 const numbersIn = (text: string) => (text.match(/\d+/g) ?? []).map(Number);
 const withoutNumbers = (text: string) => text.replace(/\d+/g, "#");
 
 function parseTag(text: string): Tag | undefined {
-  // What follows "+" in a chart's version is build metadata, which Semantic Versioning does not compare.
+  // What follows "+" in a chart's version is build metadata, which Semantic Versioning does not
+  // compare.
   const [, prefix, release, rest = ""] = tagPattern.exec(text.split("+")[0]!) ?? [];
   if (release === undefined) return undefined;
   const suffix = rest.replace(commitHash, "*");
@@ -75,7 +79,10 @@ export function isOlder(version: string, than: string): boolean {
   return tag !== undefined && other !== undefined && compare(tag.release, other.release) < 0;
 }
 
-/** Whether other versions are published, but none in the shape of this tag, so that an upgrade would go unnoticed. */
+/**
+ * Whether other versions are published, but none in the shape of this tag, so that an upgrade would
+ * go unnoticed.
+ */
 export function isIncomparable(tag: string, published: readonly string[]): boolean {
   const current = parseTag(tag);
   if (current === undefined) return false;
@@ -85,13 +92,18 @@ export function isIncomparable(tag: string, published: readonly string[]): boole
   return others.length > 0 && others.every(({ shape }) => shape !== current.shape);
 }
 
-/** Whether a tag has too few numbers to stay within a major version: `mongo:8` has been 8.0 and 8.3. */
+/**
+ * Whether a tag has too few numbers to stay within a major version: `mongo:8` has been 8.0 and 8.3.
+ */
 export function spansMajors(subject: Versioned): boolean {
   const length = parseTag(subject.current)?.release.length ?? Infinity;
   return length < (upgradeRuleOf(subject)?.majorLength ?? 1);
 }
 
-/** What the application requires if that version is, or may be, another major one. Undefined if nothing is known. */
+/**
+ * What the application requires if that version is, or may be, another major one. Undefined if
+ * nothing is known.
+ */
 export function upgradeWarning(subject: Versioned, version: string): string | undefined {
   const rule = upgradeRuleOf(subject);
   if (rule === undefined) return undefined;
@@ -101,7 +113,10 @@ export function upgradeWarning(subject: Versioned, version: string): string | un
   return from?.length === rule.majorLength && from.join() === to?.join() ? undefined : rule.warning;
 }
 
-/** Images of PostgreSQL. The tags of its extensions have their own version, and PostgreSQL's after "pg". */
+/**
+ * Images of PostgreSQL. The tags of its extensions have their own version, and PostgreSQL's after
+ * "pg".
+ */
 const postgres = /\/(postgres|postgresql|postgis)$/;
 const postgresExtension = /\/(pgvector|pgvecto-rs|vchord-postgres|timescaledb|timescaledb-ha)$/;
 
@@ -109,7 +124,10 @@ export function isPostgres({ kind, source }: Versioned): boolean {
   return kind === "image" && (postgres.test(source) || postgresExtension.test(source));
 }
 
-/** The major version of PostgreSQL in an image; undefined for another image, and for a tag like `latest`. */
+/**
+ * The major version of PostgreSQL in an image; undefined for another image, and for a tag like
+ * `latest`.
+ */
 export function postgresMajor(repository: string, tag: string): number | undefined {
   // Before 10, a major version had two numbers.
   const pattern = postgres.test(repository)
@@ -125,8 +143,9 @@ export function needsDump(subject: Versioned, version: string): boolean {
 }
 
 /**
- * The upgrades among the published versions: the newest patch release, the newest of the same major version, of the next one
- * and of all, each once. Another variant is offered only where it is ahead, since the present one may no longer be built.
+ * The upgrades among the published versions: the newest patch release, the newest of the same major
+ * version, of the next one and of all, each once. Another variant is offered only where it is
+ * ahead, since the present one may no longer be built.
  */
 export function offersFor(subject: Versioned, published: readonly string[]): Offer[] {
   const current = parseTag(subject.current);

@@ -14,7 +14,10 @@ const YEAR_MILLISECONDS = 365 * 86_400_000;
 
 const githubReleases = z.array(z.object({ tag_name: z.string(), prerelease: z.boolean() }));
 
-/** Asks upstream what is published. Each list is fetched once, and a host that is down costs its timeout only once. */
+/**
+ * Asks upstream what is published. Each list is fetched once, and a host that is down costs its
+ * timeout only once.
+ */
 export class Published {
   readonly registries: Registries;
   private readonly lists = new Map<string, Promise<string[]>>();
@@ -34,14 +37,18 @@ export class Published {
     return offersFor(subject, await this.listOf(subject));
   }
 
-  /** Whether no other version has the shape of an image's tag. @throws Error if the versions cannot be listed */
+  /**
+   * Whether no other version has the shape of an image's tag.
+   * @throws Error if the versions cannot be listed
+   */
   async isIncomparable(subject: Versioned): Promise<boolean> {
     return subject.kind === "image" && isIncomparable(subject.current, await this.listOf(subject));
   }
 
   /**
-   * When the image with this tag was built, if that is over a year before the present one. Smaller gaps are usual where several
-   * major versions are maintained. If the present image is gone or has no date, the year counts from today.
+   * When the image with this tag was built, if that is over a year before the present one. Smaller
+   * gaps are usual where several major versions are maintained. If the present image is gone or has
+   * no date, the year counts from today.
    * @throws Error if the tag cannot be read
    */
   async staleSince(
@@ -69,7 +76,10 @@ export class Published {
     return this.lists.get(key)!;
   }
 
-  /** The digest of an image's tag, if it is no longer the pinned one. @throws Error if the tag cannot be read */
+  /**
+   * The digest of an image's tag, if it is no longer the pinned one.
+   * @throws Error if the tag cannot be read
+   */
   async movedDigest(sources: ArtifactSources, image: ImageReference): Promise<string | undefined> {
     const pinned = pinnedDigest(sources, image);
     if (pinned === undefined) return undefined;

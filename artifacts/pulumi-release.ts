@@ -4,7 +4,10 @@ import { unpackRelease } from "./unpack-release";
 import type { Upstream } from "./upstream";
 import { workstationVersions } from "./versions";
 
-/** The archive with Pulumi's CLI, and the file with its SHA-256. Pulumi names platforms and processors as Node.js does. */
+/**
+ * The archive with Pulumi's CLI, and the file with its SHA-256. Pulumi names platforms and
+ * processors as Node.js does.
+ */
 export function pulumiRelease(platform: string, processor: string) {
   const { pulumi: version } = workstationVersions;
   const folder = `https://github.com/pulumi/pulumi/releases/download/v${version}`;
@@ -14,7 +17,10 @@ export function pulumiRelease(platform: string, processor: string) {
   };
 }
 
-/** Puts the CLI and its language hosts into a folder. @throws Error if the download fails, or has another hash */
+/**
+ * Puts the CLI and its language hosts into a folder.
+ * @throws Error if the download fails, or has another hash
+ */
 export async function installPulumi(
   folder: string,
   upstream: Pick<Upstream, "checksum" | "download">,

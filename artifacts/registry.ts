@@ -28,8 +28,8 @@ export function splitReference(reference: string): {
 const isLocal = (host: string) => /^(localhost|127\.[\d.]+|\[::1\])(:\d+)?$/.test(host);
 
 /**
- * The origin of the registry for the host in a reference. Docker Hub's images and charts are named after its website. As with
- * other clients, a registry on the workstation itself needs no TLS.
+ * The origin of the registry for the host in a reference. Docker Hub's images and charts are named
+ * after its website. As with other clients, a registry on the workstation itself needs no TLS.
  */
 export function registryAt(host: string): string {
   if (isLocal(host)) return `http://${host}`;
@@ -58,7 +58,10 @@ const manifestTypes = [
   "application/vnd.docker.distribution.manifest.v2+json",
 ].join(", ");
 
-/** The most that Amazon ECR and distribution 3.1 accept. Other registries may send fewer, or ignore it. */
+/**
+ * The most that Amazon ECR and distribution 3.1 accept. Other registries may send fewer, or ignore
+ * it.
+ */
 const tagsPerPage = 1000;
 
 const tagList = z.object({ tags: z.array(z.string()).nullable() });
@@ -83,7 +86,10 @@ export interface Content {
 export class Registries {
   /** The last Authorization header by repository, since one token serves all its requests. */
   private readonly authorizations = new Map<string, string>();
-  /** The manifests that were read, by "REPOSITORY@DIGEST". Reading one again would count as another pull. */
+  /**
+   * The manifests that were read, by "REPOSITORY@DIGEST". Reading one again would count as another
+   * pull.
+   */
   private readonly manifests = new Map<string, Content>();
 
   constructor(
@@ -92,7 +98,8 @@ export class Registries {
   ) {}
 
   /**
-   * The digest for a tag; for an image with several architectures, that of the index. Docker Hub does not count this as a pull.
+   * The digest for a tag; for an image with several architectures, that of the index. Docker Hub
+   * does not count this as a pull.
    * @returns 64 hexadecimal digits
    * @throws Error when the registry refuses or names no digest
    */
@@ -162,7 +169,9 @@ export class Registries {
     return [...all];
   }
 
-  /** A file of a chart repository. Like Helm, it gives the login only to the host that it is for. */
+  /**
+   * A file of a chart repository. Like Helm, it gives the login only to the host that it is for.
+   */
   async file(url: string): Promise<Buffer> {
     const { host } = new URL(url);
     const response = await this.request(host, host, url, {});
@@ -181,7 +190,10 @@ export class Registries {
     throw new Error(await this.refusal(host, what, response));
   }
 
-  /** `fetch` drops the Authorization header at a redirect to another origin, such as a registry's blob storage. */
+  /**
+   * `fetch` drops the Authorization header at a redirect to another origin, such as a registry's
+   * blob storage.
+   */
   private async request(
     host: string,
     scope: string,
@@ -250,7 +262,10 @@ function requestedMilliseconds({ headers }: Response): number {
   return Date.parse(value) - Date.now() || 0;
 }
 
-/** Repeats a request a few times while it is answered with "429 Too Many Requests". @returns the last response */
+/**
+ * Repeats a request a few times while it is answered with "429 Too Many Requests".
+ * @returns the last response
+ */
 async function retryRateLimited(send: () => Promise<Response>): Promise<Response> {
   for (const least of BACKOFF_MILLISECONDS) {
     const response = await send();

@@ -23,8 +23,8 @@ export interface ArtifactSources {
 export interface ResolvedArtifact {
   readonly version: string;
   /**
-   * URL of a file. For an image, its upstream reference, even with a mirror: the runtime's registry configuration
-   * points that name at the mirror, so manifests are the same on every site.
+   * URL of a file. For an image, its upstream reference, even with a mirror: the runtime's registry
+   * configuration points that name at the mirror, so manifests are the same on every site.
    */
   readonly url: string;
   /** 64 hexadecimal digits; for an image, its digest without "sha256:". */
@@ -40,7 +40,9 @@ export function mirrorPath(row: ArtifactRow): string {
   return `${rowKey(row)}/${fileName(row)}`;
 }
 
-/** Repository and tag of an image in the mirror's registry: the upstream reference without its host. */
+/**
+ * Repository and tag of an image in the mirror's registry: the upstream reference without its host.
+ */
 export function mirrorImage(row: ArtifactRow): string {
   return row.source.slice(row.source.indexOf("/") + 1);
 }

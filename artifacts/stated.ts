@@ -50,7 +50,10 @@ export function versionsOf({ kubernetes, storage, web, releases = [] }: Stating)
   };
 }
 
-/** False for the artifacts of BuildKit, Ceph, lego, MetalLB, metrics-server, kube-network-policies and VictoriaLogs on a site that does not run them. */
+/**
+ * False for the artifacts of BuildKit, Ceph, lego, MetalLB, metrics-server, kube-network-policies
+ * and VictoriaLogs on a site that does not run them.
+ */
 export function isUsedBy(
   { kubernetes, storage, monitoring, releases = [], dnsProvider }: Stating,
   { name }: ArtifactRow,
@@ -65,18 +68,23 @@ export function isUsedBy(
   return name !== "metrics-server" || kubernetes?.metricsServer === true;
 }
 
-/** What the hosts of these sites may download from upstream besides the images of releases, and always the pinned versions; each row once. */
+/**
+ * What the hosts of these sites may download from upstream besides the images of releases, and
+ * always the pinned versions; each row once.
+ */
 export function wantedRows(sites: readonly Stating[]): readonly ArtifactRow[] {
   const rows = [{}, ...sites]
     .flatMap((site) => catalogue({ ...versionsOf(site), images: [] }))
     .filter(({ unpublished }) => !unpublished)
-    // It has no published checksum, so locking it in advance would cost every project two large downloads.
+    // It has no published checksum, so locking it in advance would cost every project two large
+    // downloads.
     .filter((row) => row.name !== "buildkit" || sites.some((site) => isUsedBy(site, row)));
   return [...new Map(rows.map((row) => [rowKey(row), row])).values()];
 }
 
 /**
- * What the hosts of an inventory download besides the images of releases: of its layers, its versions and their architectures.
+ * What the hosts of an inventory download besides the images of releases: of its layers, its
+ * versions and their architectures.
  * @param inventory as parsed from YAML; it may have faults
  */
 export function neededRows(inventory: unknown): ArtifactRow[] {
@@ -88,8 +96,8 @@ export function neededRows(inventory: unknown): ArtifactRow[] {
 }
 
 /**
- * The versions that each stack's inventory states. Inventories are read leniently: their faults are reported by their
- * previews, and host keys may still be missing.
+ * The versions that each stack's inventory states. Inventories are read leniently: their faults are
+ * reported by their previews, and host keys may still be missing.
  * @throws Error with the path of an inventory that is not YAML
  */
 export function statedByStacks(project: string): Stating[] {
@@ -110,7 +118,10 @@ export function imagesOfStacks(project: string): WantedImage[] {
   });
 }
 
-/** The architectures of an inventory's workers. @param inventory as parsed from YAML; it may have faults */
+/**
+ * The architectures of an inventory's workers.
+ * @param inventory as parsed from YAML; it may have faults
+ */
 export function workerArchitecturesIn(inventory: unknown): Architecture[] {
   return architecturesOf(
     hostsIn(inventory).filter(({ roles }) => Array.isArray(roles) && roles.includes("worker")),
@@ -137,7 +148,9 @@ export function inventoriesOf(project: string): { stack: string; inventory: unkn
     .map((stack) => ({ stack, inventory: declaredInventory(project, stack) }));
 }
 
-/** The versions that an inventory states. @param inventory as parsed from YAML; it may have faults */
+/**
+ * The versions that an inventory states. @param inventory as parsed from YAML; it may have faults
+ */
 export function statedIn(inventory: unknown): Stating {
   const { kubernetes, storage, monitoring, web } = (inventory ?? {}) as Partial<Stating>;
   const { dnsProvider } = (web ?? {}) as { dnsProvider?: unknown };

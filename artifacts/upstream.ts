@@ -6,7 +6,10 @@ import { pipeline } from "node:stream/promises";
 /** Twice what a release of 150 MB takes at 1 MB/s. */
 const downloadMilliseconds = 300_000;
 
-/** The hash published for `fileName`. The text is either a single hash or lines of "hash  name", as sha256sum writes them. */
+/**
+ * The hash published for `fileName`. The text is either a single hash or lines of "hash name", as
+ * sha256sum writes them.
+ */
 export function parseChecksum(text: string, fileName: string): string | undefined {
   const hash = /^[0-9a-f]{64}$/i;
   const entries = text
@@ -27,11 +30,17 @@ export function withCause({ message, cause }: Error): string {
   return reason ? `${message}: ${reason}` : message;
 }
 
-/** Queries upstream sites. It remembers which of them do not answer, so each costs its timeout only once. */
+/**
+ * Queries upstream sites. It remembers which of them do not answer, so each costs its timeout only
+ * once.
+ */
 export class Upstream {
   private readonly sites = new Map<string, Promise<string | undefined>>();
 
-  /** @param timeoutSeconds for a site's first answer. The default suits callers that have a fallback and try a dozen sites. */
+  /**
+   * @param timeoutSeconds for a site's first answer. The default suits callers that have a fallback
+   * and try a dozen sites.
+   */
   constructor(private readonly timeoutSeconds = 3) {}
 
   /** Whether the URL's site answers at all, with whatever status. */

@@ -1,13 +1,16 @@
 import type { ImageReference } from "../inventory/image-reference";
 
 /**
- * Every version that Croft installs or builds with, without a leading "v". An inventory states its own versions of
- * Kubernetes, containerd and Ceph. If they differ from these, the site gets a catalogue with its versions (`versionsOf`),
- * and a fault for each row that is missing from its lock file.
+ * Every version that Croft installs or builds with, without a leading "v". An inventory states its
+ * own versions of Kubernetes, containerd and Ceph. If they differ from these, the site gets a
+ * catalogue with its versions (`versionsOf`), and a fault for each row that is missing from its
+ * lock file.
  */
 export interface Versions {
   readonly kubernetes: string;
-  /** Tags of the images that this Kubernetes version needs beside its own: see `clusterImagesOf`. */
+  /**
+   * Tags of the images that this Kubernetes version needs beside its own: see `clusterImagesOf`.
+   */
   readonly etcdImage: string;
   readonly corednsImage: string;
   readonly pauseImage: string;
@@ -15,8 +18,9 @@ export interface Versions {
   readonly criTools: string;
   readonly cniPlugins: string;
   /**
-   * The flannel CNI plugin. Its Go module is not served at any version, so a lab that builds it uses the plugin's last
-   * version in containernetworking/plugins v0.9.1 instead; the lock row's source says so.
+   * The flannel CNI plugin. Its Go module is not served at any version, so a lab that builds it
+   * uses the plugin's last version in containernetworking/plugins v0.9.1 instead; the lock row's
+   * source says so.
    */
   readonly flannelCni: string;
   readonly flannel: string;
@@ -37,10 +41,11 @@ export interface Versions {
 }
 
 /**
- * The images that kubeadm names beside those of its own version, by minor version of Kubernetes. They are compiled
- * into kubeadm: with another tag, a node would pull an image without a locked digest. 1.34 is left out: its patch releases
- * differ in them.
- * @see cmd/kubeadm/app/constants/constants.go of Kubernetes: DefaultEtcdVersion, CoreDNSVersion, PauseVersion
+ * The images that kubeadm names beside those of its own version, by minor version of Kubernetes.
+ * They are compiled into kubeadm: with another tag, a node would pull an image without a locked
+ * digest. 1.34 is left out: its patch releases differ in them.
+ * @see cmd/kubeadm/app/constants/constants.go of Kubernetes: DefaultEtcdVersion, CoreDNSVersion,
+ * PauseVersion
  */
 export const kubeadmImages: Readonly<
   Record<string, Pick<Versions, "etcdImage" | "corednsImage" | "pauseImage">>
@@ -51,8 +56,9 @@ export const kubeadmImages: Readonly<
 };
 
 /**
- * etcd's tag from a certain patch release of Kubernetes on. kubeadm 1.36 names 3.6.8 by itself, but only 3.6.11 and later
- * can be upgraded to 3.7, which comes with Kubernetes 1.37. Clusters on earlier patch releases keep what they have.
+ * etcd's tag from a certain patch release of Kubernetes on. kubeadm 1.36 names 3.6.8 by itself, but
+ * only 3.6.11 and later can be upgraded to 3.7, which comes with Kubernetes 1.37. Clusters on
+ * earlier patch releases keep what they have.
  * @see etcd.io, "Upgrade etcd from v3.6 to v3.7", section "Update 3.6"
  */
 export const ownEtcd = { minor: 36, since: 8, image: "3.6.16-0" } as const;
@@ -94,13 +100,19 @@ export const versions: Versions = {
   buildkit: "0.34.2",
 };
 
-/** The start page's web server, since Traefik serves no files. It is locked like the image of a release. */
+/**
+ * The start page's web server, since Traefik serves no files. It is locked like the image of a
+ * release.
+ */
 export const startPageImage: ImageReference = {
   repository: "docker.io/library/busybox",
   tag: "1.37.0",
 };
 
-/** Pulumi's plugins that are to be newer than their npm packages. These patch releases reject the compromised CAs of CVE-2026-111943. */
+/**
+ * Pulumi's plugins that are to be newer than their npm packages. These patch releases reject the
+ * compromised CAs of CVE-2026-111943.
+ */
 export const pluginVersions: Readonly<Record<string, string>> = {
   kubernetes: "4.34.3",
   tls: "5.6.3",

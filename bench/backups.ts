@@ -27,7 +27,10 @@ const ways = {
   ),
 };
 
-/** `npm run bench -- backups`: backups of a host of the lab, and a restore of its cluster. The lab must be up. */
+/**
+ * `npm run bench -- backups`: backups of a host of the lab, and a restore of its cluster. The lab
+ * must be up.
+ */
 export async function backups(): Promise<void> {
   const site = await LabSite.open();
   const before = readFileSync(inventory, "utf8");

@@ -14,7 +14,10 @@ const stack = "bench-builds";
 const rounds = 3;
 const ANSWER_SECONDS = 600;
 
-/** `npm run bench -- builds`: from an edited line of a web app to its new answer, on a node of its own. Takes six minutes. */
+/**
+ * `npm run bench -- builds`: from an edited line of a web app to its new answer, on a node of its
+ * own. Takes six minutes.
+ */
 export async function builds(): Promise<void> {
   const context = mkdtempSync(join(tmpdir(), "croft-bench-"));
   const declare = (toy: object) =>

@@ -24,7 +24,10 @@ export function renderFigures(figures: readonly Figure[]): string[] {
   return table([["", "median (range)", "baseline", "ratio"], ...rows]);
 }
 
-/** Prints what a benchmark or a test has measured. A maintainer copies the figures into docs/benchmarks.md. */
+/**
+ * Prints what a benchmark or a test has measured. A maintainer copies the figures into
+ * docs/benchmarks.md.
+ */
 export function printFigures(title: string, figures: readonly Figure[]): void {
   console.log([`${title}, on ${machine()}`, ...renderFigures(figures), ""].join("\n"));
 }

@@ -67,7 +67,8 @@ async function main(args: readonly string[]): Promise<void> {
   await benchmark(line);
 }
 
-// Ctrl-C stops the child process that we wait for. We continue, to restore the inventory and clean up.
+// Ctrl-C stops the child process that we wait for. We continue, to restore the inventory and clean
+// up.
 process.on("SIGINT", () => undefined);
 main(process.argv.slice(2)).catch((error: unknown) => {
   say(error instanceof Error ? error.message : String(error));

@@ -2,7 +2,10 @@ import { readdirSync, readFileSync } from "node:fs";
 
 const PERIOD_MILLISECONDS = 250;
 
-/** Runs `work` and measures the most memory that all descendants of this process used at one moment, in MiB. */
+/**
+ * Runs `work` and measures the most memory that all descendants of this process used at one moment,
+ * in MiB.
+ */
 export async function peakMemory<T>(work: () => Promise<T>): Promise<{ done: T; peakMiB: number }> {
   let peakKiB = 0;
   const timer = setInterval(() => {
@@ -33,7 +36,10 @@ function descendants(ancestor: number): number[] {
   return below(ancestor);
 }
 
-/** Memory that several processes share counts in part for each of them, so that the sum counts it once. */
+/**
+ * Memory that several processes share counts in part for each of them, so that the sum counts it
+ * once.
+ */
 export function proportionalKiB(pid: number): number {
   return Number(/^Pss: +(\d+) kB$/m.exec(contentOf(`/proc/${pid}/smaps_rollup`))?.[1] ?? 0);
 }

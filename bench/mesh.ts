@@ -14,7 +14,10 @@ const seconds = 10;
 const rounds = 3;
 const [from, to] = ["node1", "node2"] as const;
 
-/** `npm run bench -- mesh`: TCP throughput over tinc and WireGuard, and the CPU time of their daemons. Takes two minutes. */
+/**
+ * `npm run bench -- mesh`: TCP throughput over tinc and WireGuard, and the CPU time of their
+ * daemons. Takes two minutes.
+ */
 export async function mesh(): Promise<void> {
   say("creating three hosts, connected by both carriers");
   try {

@@ -34,8 +34,8 @@ const days = 90;
 const valuesPerChunk = 120;
 
 /**
- * Bytes per sample in the long run. The first sample of a chunk takes more than the later ones; measuring the same chunks at
- * two moments gives both sizes.
+ * Bytes per sample in the long run. The first sample of a chunk takes more than the later ones;
+ * measuring the same chunks at two moments gives both sizes.
  */
 export function bytesPerValue(early: Written, late: Written): number {
   const further = (late.bytes - early.bytes) / (late.numSamples - early.numSamples);

@@ -22,19 +22,25 @@ import { proportionalKiB } from "./memory";
 import { bytesPerValue, interval, type Load, figuresOf, type Written } from "./monitoring-load";
 
 const sizes = [10, 100];
-/** How long each size is measured, once the daemons have started and every host has been scraped a few times. */
+/**
+ * How long each size is measured, once the daemons have started and every host has been scraped a
+ * few times.
+ */
 const seconds = 120;
 const settling = 3 * interval;
 const settings = "/etc/prometheus/croft";
 
-/** Loopback addresses stand for the mesh, so that nothing else is reached and every host has one of its own. */
+/**
+ * Loopback addresses stand for the mesh, so that nothing else is reached and every host has one of
+ * its own.
+ */
 const addressOf = (n: number) => `127.1.0.${n}`;
 const exporter = `http://${addressOf(1)}:${ports.exporter}/metrics`;
 const prometheus = `http://${addressOf(1)}:${ports.prometheus}/api/v1`;
 
 /**
- * `npm run bench -- monitoring`: what the monitoring host's daemons use. Takes six minutes, and needs root, apt's lists of
- * Debian's packages, and no lab.
+ * `npm run bench -- monitoring`: what the monitoring host's daemons use. Takes six minutes, and
+ * needs root, apt's lists of Debian's packages, and no lab.
  */
 export async function monitoring(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "croft-monitoring-"));
@@ -45,7 +51,8 @@ export async function monitoring(): Promise<void> {
       say(`${size} hosts, for ${settling + seconds} s`);
       loads.push(await watch(folder, size));
     }
-    // All hosts repeat the samples of one. With fewer hosts, fewer scrapes are late, and late samples are larger.
+    // All hosts repeat the samples of one. With fewer hosts, fewer scrapes are late, and late
+    // samples are larger.
     for (const load of loads)
       printFigures(`Monitoring of ${load.hosts} hosts`, figuresOf(load, loads[0]!.bytesPerValue));
   } finally {
@@ -94,8 +101,8 @@ const inPlace =
   'mount --bind "$0/usr/share" /usr/share && program=$1 && shift && exec "$0/usr/bin/$program" "$@"';
 
 /**
- * Real-time priority, since this machine may be busier than a monitoring host. Prometheus needs two more bytes for a sample
- * that it scrapes late.
+ * Real-time priority, since this machine may be busier than a monitoring host. Prometheus needs two
+ * more bytes for a sample that it scrapes late.
  */
 const punctual = ["--rr", "1"];
 
@@ -133,7 +140,9 @@ function stop(daemon: ChildProcess): Promise<unknown> {
   return over;
 }
 
-/** Simulated hosts that repeat the real exporter's metrics, which are fetched once for all of them. */
+/**
+ * Simulated hosts that repeat the real exporter's metrics, which are fetched once for all of them.
+ */
 function simulate(addresses: readonly string[]): Promise<Server[]> {
   let answer = { at: 0, text: Promise.resolve("") };
   return Promise.all(

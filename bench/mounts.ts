@@ -41,7 +41,10 @@ const jobs = {
   "500 rereads": "for n in $(seq 5); do cat small* >/dev/null; done",
 };
 
-/** `npm run bench -- mounts`: which options of ceph-fuse read what was written, and what they cost. The lab must be up. */
+/**
+ * `npm run bench -- mounts`: which options of ceph-fuse read what was written, and what they cost.
+ * The lab must be up.
+ */
 export async function mounts(): Promise<void> {
   const site = await LabSite.open();
   const lines = new Map(candidates.map((option) => [option, [] as string[][]]));

@@ -25,7 +25,10 @@ const stateless = (greeting: string) => ({
   environment: { ...counter.environment, VISITS_DIRECTORY: "/", GREETING: greeting },
 });
 
-/** The site that the baseline's `init` writes, with web apps of which all but the first have a volume. @param greeting of the first one */
+/**
+ * The site that the baseline's `init` writes, with web apps of which all but the first have a
+ * volume. @param greeting of the first one
+ */
 function declare(count: number, greeting: string, filesOf?: typeof siteFiles): void {
   const releases = Array.from({ length: count }, (_, index) => {
     const name = `bench${index + 1}`;
@@ -35,7 +38,10 @@ function declare(count: number, greeting: string, filesOf?: typeof siteFiles): v
   declareInitSite(stack, { edits: { releases: Object.fromEntries(releases) } }, filesOf);
 }
 
-/** `npm run bench -- edit`: one changed variable, with `up RELEASE --yes` and with `up --yes` of the baseline, on one site. */
+/**
+ * `npm run bench -- edit`: one changed variable, with `up RELEASE --yes` and with `up --yes` of the
+ * baseline, on one site.
+ */
 export async function oneRelease(): Promise<void> {
   declare(few, "hello");
   const project = releasedProject(baseline, stack);

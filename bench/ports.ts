@@ -6,7 +6,10 @@ import { printFigures, say } from "./figures";
 const inventory = "stacks/lab.yaml";
 const moves = 2;
 
-/** `npm run bench -- ports`: how long a release's address is unavailable when its node is lost. The lab must be up. */
+/**
+ * `npm run bench -- ports`: how long a release's address is unavailable when its node is lost. The
+ * lab must be up.
+ */
 export async function ports(): Promise<void> {
   const site = await LabSite.open();
   const before = readFileSync(inventory, "utf8");

@@ -6,7 +6,10 @@ import { printFigures, say } from "./figures";
 
 const stack = "bench-postgres";
 
-/** `npm run bench -- postgres`: the downtime of a major upgrade, compared with a dump by hand and a restart. */
+/**
+ * `npm run bench -- postgres`: the downtime of a major upgrade, compared with a dump by hand and a
+ * restart.
+ */
 export async function postgres(): Promise<void> {
   try {
     say("creating a site with Miniflux and 1 GB of data");

@@ -4,7 +4,9 @@ import { makeHomeWithoutLog } from "../lab/engine/without-log";
 import { packageRoot } from "../lab/paths";
 import { timed, type Timed } from "./timed";
 
-/** A throw-away Pulumi project on the file backend, with its own program, driven by the real CLI. */
+/**
+ * A throw-away Pulumi project on the file backend, with its own program, driven by the real CLI.
+ */
 export class BenchProject {
   private readonly env: NodeJS.ProcessEnv;
 

@@ -28,7 +28,8 @@ export async function timed(
   const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
   const file = join(folder, "time");
   try {
-    // Only the shell can report the CPU time of children. Its report goes to a file, not to the command's standard error.
+    // Only the shell can report the CPU time of children. Its report goes to a file, not to the
+    // command's standard error.
     const script = `exec 9>"$0"; TIMEFORMAT="%R %U %S"; { time "$@" 2>&8 9>&-; } 8>&2 2>&9`;
     const result = await run("bash", ["-c", script, file, ...command], {
       ...options,

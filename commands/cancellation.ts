@@ -1,7 +1,13 @@
-/** Lets an update of Pulumi save its state and free its lock, whether the user presses Ctrl-C or the terminal goes away. */
+/**
+ * Lets an update of Pulumi save its state and free its lock, whether the user presses Ctrl-C or the
+ * terminal goes away.
+ */
 import type { ChildProcess } from "node:child_process";
 
-/** Pulumi would die of SIGHUP at once. A Go program keeps ignoring it if its parent did. @see https://pkg.go.dev/os/signal */
+/**
+ * Pulumi would die of SIGHUP at once. A Go program keeps ignoring it if its parent did.
+ * @see https://pkg.go.dev/os/signal
+ */
 export const ignoringHangUp = (line: readonly string[]): string[] => [
   ...["/bin/sh", "-c", 'trap "" HUP; exec "$@"', "sh"],
   ...line,
@@ -9,13 +15,17 @@ export const ignoringHangUp = (line: readonly string[]): string[] => [
 
 const ignore = () => undefined;
 
-/** Keeps this process alive while Pulumi cancels. @returns what ends that, and tells whether Pulumi was cancelled */
+/**
+ * Keeps this process alive while Pulumi cancels.
+ * @returns what ends that, and tells whether Pulumi was cancelled
+ */
 export function watchCancellation(pulumi: ChildProcess): () => boolean {
   let isCancelled = false;
   // The terminal sends it to Pulumi too.
   const onInterrupt = () => (isCancelled = true);
   const onHangUp = () => {
-    // At a second SIGINT, Pulumi would end without saving. The shell and the kernel each send a SIGHUP.
+    // At a second SIGINT, Pulumi would end without saving. The shell and the kernel each send a
+    // SIGHUP.
     if (!isCancelled) pulumi.kill("SIGINT");
     isCancelled = true;
   };

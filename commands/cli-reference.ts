@@ -5,7 +5,10 @@ import { promisify } from "node:util";
 import { stackSecrets } from "../components/site/prerequisites";
 import { SUBCOMMANDS } from "./subcommands";
 
-/** What users can set in the environment of `pulumi` and `npx croft`. A test compares the names with the source. */
+/**
+ * What users can set in the environment of `pulumi` and `npx croft`. A test compares the names with
+ * the source.
+ */
 export const environmentVariables = {
   CROFT_SSH_KEY:
     "Path of the only key that Croft logs in to hosts with. A public key selects that key of the SSH agent. Without it, Croft uses [the keys that `ssh` would](security.md#ssh-keys).",
@@ -32,7 +35,10 @@ const table = (head: string, rows: Readonly<Record<string, string>>) =>
     ...Object.entries(rows).map(([name, text]) => `| \`${name}\` | ${text} |`),
   ].join("\n");
 
-/** docs/cli.md, from what the built commands print for `--help`. @param project the folder with `dist` */
+/**
+ * docs/cli.md, from what the built commands print for `--help`.
+ * @param project the folder with `dist`
+ */
 export async function renderCliReference(project: string): Promise<string> {
   const helpOf = async (...args: string[]) => {
     const { stdout } = await promisify(execFile)("node", [

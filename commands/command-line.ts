@@ -8,7 +8,10 @@ export { UsageError };
 
 type Options = NonNullable<ParseArgsConfig["options"]>;
 
-/** For commands that ask for confirmation before they change something, so that scripts can skip the prompt. */
+/**
+ * For commands that ask for confirmation before they change something, so that scripts can skip the
+ * prompt.
+ */
 export const yesOption = { yes: { type: "boolean" } } as const;
 
 /** For commands that choose a backup of a release. */
@@ -33,7 +36,10 @@ export function parseLine<const Its extends Options>(line: readonly string[], op
   return parseArgs({ args, options, allowPositionals: true });
 }
 
-/** Like `parseLine`, for a command that works on a stack. @param others its other options @throws UsageError */
+/**
+ * Like `parseLine`, for a command that works on a stack. @param others its other options
+ * @throws UsageError
+ */
 export function parseStackLine<const Its extends Options>(line: readonly string[], others: Its) {
   const { values, positionals } = parseLine<Its>(line, { ...others, stack: { type: "string" } });
   const { stack = defaultStack({ project: projectFolder(process.cwd()), env: process.env }) } =

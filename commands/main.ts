@@ -13,7 +13,10 @@ ${groups.join("\n")}
 --stack is optional if the project has only one stack, or one is selected by \`pulumi stack select\` or PULUMI_STACK.
 `;
 
-/** A connection to a host or an SSH agent that has stopped answering would keep the process alive. Its output is flushed first. */
+/**
+ * A connection to a host or an SSH agent that has stopped answering would keep the process alive.
+ * Its output is flushed first.
+ */
 function exitSoon(): void {
   const exit = () => void setTimeout(() => process.exit(), 2000).unref();
   process.stdout.write("", () => process.stderr.write("", exit));

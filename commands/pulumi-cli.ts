@@ -66,7 +66,10 @@ const environmentOf = (env: NodeJS.ProcessEnv) => ({
 
 const textAt = (file: string) => (existsSync(file) ? readFileSync(file, "utf8") : "");
 
-/** Without one, Pulumi would begin a login to Pulumi Cloud. @see GetCurrentCloudURL in pkg/workspace of Pulumi */
+/**
+ * Without one, Pulumi would begin a login to Pulumi Cloud.
+ * @see GetCurrentCloudURL in pkg/workspace of Pulumi
+ */
 export function hasBackend({ project, env }: Workspace): boolean {
   const logins = join(env["PULUMI_CREDENTIALS_PATH"] || pulumiHome(env), "credentials.json");
   const named =
@@ -192,7 +195,8 @@ export async function pulumiOutput(...given: Parameters<typeof runPulumi>): Prom
 
 /**
  * A value of a stack's configuration, decrypted.
- * @param ifMissing makes the error from Pulumi's reason. A passphrase that is missing or wrong is reported as it is.
+ * @param ifMissing makes the error from Pulumi's reason. A passphrase that is missing or wrong is
+ * reported as it is.
  */
 export async function readStackSecret(
   stack: string,

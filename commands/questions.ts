@@ -1,7 +1,10 @@
 import { UsageError } from "./command-line";
 import { type Dialogue, isYes } from "./run";
 
-/** A question that has no default, and that --yes does not answer. @throws UsageError if nobody is there */
+/**
+ * A question that has no default, and that --yes does not answer.
+ * @throws UsageError if nobody is there
+ */
 export async function confirm(
   { say, ask }: Dialogue,
   situation: string,

@@ -4,8 +4,9 @@ import type { Login, Logins } from "../artifacts/registry";
 import { inventoriesOf } from "../artifacts/stated";
 
 /**
- * The logins of the `registries` in the project's inventories. A password is read when a registry first asks for it, from the
- * first stack that has it, so that locking public images needs neither Pulumi nor a passphrase.
+ * The logins of the `registries` in the project's inventories. A password is read when a registry
+ * first asks for it, from the first stack that has it, so that locking public images needs neither
+ * Pulumi nor a passphrase.
  */
 export function loginsOfStacks(workspace: Workspace): Logins {
   const read = async (host: string): Promise<Login | undefined> => {

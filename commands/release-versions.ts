@@ -1,4 +1,7 @@
-/** What `outdated` and `update` share: the images and charts of a stack's releases, and the words for their upgrades. */
+/**
+ * What `outdated` and `update` share: the images and charts of a stack's releases, and the words
+ * for their upgrades.
+ */
 import { existsSync } from "node:fs";
 import { loadArtifacts } from "../artifacts/load";
 import type { Caveat, Offer, Versioned } from "../artifacts/newer";
@@ -23,8 +26,8 @@ export type ReleasePart = Versioned & {
   );
 
 /**
- * A site and its lock file. It needs no host keys, no lock file and no downloaded charts yet. Paths are relative to the working
- * directory.
+ * A site and its lock file. It needs no host keys, no lock file and no downloaded charts yet. Paths
+ * are relative to the working directory.
  */
 export function loadVersions(files: SiteFiles): { site: Site; sources: ArtifactSources } {
   const site = siteWithoutHostKeys(examine(layers, { ...textsOf(files), chartAt: () => "chart" }));

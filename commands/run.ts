@@ -110,7 +110,10 @@ class Terminal {
   }
 }
 
-/** Lets Ctrl-C end the process. readline would only stop reading, while open connections keep the process alive. */
+/**
+ * Lets Ctrl-C end the process. readline would only stop reading, while open connections keep the
+ * process alive.
+ */
 function interruptible(lines: Interface): Interface {
   return lines.on("SIGINT", () => {
     lines.close();

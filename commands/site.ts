@@ -23,7 +23,10 @@ export interface SiteContext extends Dialogue {
   readonly session: Session;
 }
 
-/** A stack's inventory and overlay. @throws Error that says which stacks there are, if this one has no inventory */
+/**
+ * A stack's inventory and overlay.
+ * @throws Error that says which stacks there are, if this one has no inventory
+ */
 export function filesOf(stack: string, { project, env }: CommandContext): SiteFiles {
   readInventory(project, stack);
   const overlay = env["CROFT_OVERLAY"];
@@ -65,8 +68,8 @@ export const hostsOfStack = (stack: string, context: CommandContext): Host[] =>
 type SiteWork<Args> = (args: Args, context: CommandContext & SiteContext) => Promise<boolean>;
 
 /**
- * Gives a command's work the stack's site, and connections to its hosts that end with it. It refuses if a host belongs to another
- * stack, unless the work only reads.
+ * Gives a command's work the stack's site, and connections to its hosts that end with it. It
+ * refuses if a host belongs to another stack, unless the work only reads.
  */
 export function onSite<Args extends { readonly stack: string }>(
   work: SiteWork<Args>,
@@ -82,7 +85,10 @@ export function onSite<Args extends { readonly stack: string }>(
   };
 }
 
-/** For a command that opens its own connections. @throws UsageError if a host belongs to another stack */
+/**
+ * For a command that opens its own connections.
+ * @throws UsageError if a host belongs to another stack
+ */
 export function requireOwnSite(stack: string, context: CommandContext): Promise<void> {
   const { hosts } = unpreparedSite(stack, context);
   const known = hosts.filter(({ hostKey }) => hostKey !== "").map(accessOf);
@@ -95,7 +101,10 @@ export function requireOwnSite(stack: string, context: CommandContext): Promise<
 export const readingSite = <Args extends { readonly stack: string }>(work: SiteWork<Args>) =>
   onSite(work, () => true);
 
-/** Gives some work connections that end with it. @param progress takes the session's; by default nobody does */
+/**
+ * Gives some work connections that end with it.
+ * @param progress takes the session's; by default nobody does
+ */
 export async function withSession<T>(
   env: NodeJS.ProcessEnv,
   work: (session: Session, pool: Pool) => Promise<T>,
@@ -114,7 +123,10 @@ export async function withSession<T>(
   }
 }
 
-/** A question that nobody answers must not keep a release's Lease, and with it the nightly backup, for ever. */
+/**
+ * A question that nobody answers must not keep a release's Lease, and with it the nightly backup,
+ * for ever.
+ */
 function limitedQuestions({ ask, askSecretly }: Dialogue): Partial<Dialogue> {
   const timeout = async () => {
     await pause(stallSeconds * 1000, undefined, { ref: false });

@@ -1,6 +1,6 @@
 /**
- * The proof that a backup of the state comes from a workstation. Every host can write to the backups, and none has the stack's
- * passphrase or its state key. This is a stored format.
+ * The proof that a backup of the state comes from a workstation. Every host can write to the
+ * backups, and none has the stack's passphrase or its state key. This is a stored format.
  */
 import {
   createDecipheriv,
@@ -15,7 +15,9 @@ import {
 import { parse } from "yaml";
 import { z } from "zod";
 
-/** The files of a backup of the state, by name. The stack's name is in that of its configuration. */
+/**
+ * The files of a backup of the state, by name. The stack's name is in that of its configuration.
+ */
 export type StateFiles = ReadonlyMap<string, Buffer>;
 
 /** The one of them that covers all others. */
@@ -37,7 +39,10 @@ const proofSchema = z.object({
 
 const label = "croft state backup 1";
 
-/** A guess at the passphrase must be no cheaper here than with Pulumi's million rounds of PBKDF2. It takes 128 MiB. */
+/**
+ * A guess at the passphrase must be no cheaper here than with Pulumi's million rounds of PBKDF2. It
+ * takes 128 MiB.
+ */
 const cost = { N: 2 ** 17, r: 8, p: 1, maxmem: 2 ** 28 };
 
 function macOf(files: StateFiles, { time, isOfFailedRun }: Origin, key: Buffer): Buffer {
@@ -71,7 +76,10 @@ export function authenticate(files: StateFiles, origin: Origin, { salt, key }: S
   return JSON.stringify({ ...origin, salt, mac: macOf(files, origin, key).toString("hex") });
 }
 
-/** @returns undefined unless the files are as somebody with this passphrase has saved them. Anybody has the empty one. */
+/**
+ * @returns undefined unless the files are as somebody with this passphrase has saved them. Anybody
+ * has the empty one.
+ */
 export function verify(files: StateFiles, passphrase: string): Origin | undefined {
   const proof = parseProof(files);
   if (proof === undefined || passphrase === "") return undefined;
@@ -85,12 +93,16 @@ export function verify(files: StateFiles, passphrase: string): Origin | undefine
   return isStateKey(stateKey) && isSignedWith(stateKey) ? origin : undefined;
 }
 
-/** The stack secret that stands in for the passphrase, which Pulumi does not pass on to the program if it was typed at its prompt. */
+/**
+ * The stack secret that stands in for the passphrase, which Pulumi does not pass on to the program
+ * if it was typed at its prompt.
+ */
 export const stateKeySetting = "stateKey";
 
 /**
- * An intruder can put another ciphertext of the stack in the key's place, such as that of a secret which hosts know, or of a text
- * that a refresh has brought from a host into the state. None of these begins like this: the state's secrets are JSON.
+ * An intruder can put another ciphertext of the stack in the key's place, such as that of a secret
+ * which hosts know, or of a text that a refresh has brought from a host into the state. None of
+ * these begins like this: the state's secrets are JSON.
  */
 export const stateKeyPrefix = "croft-state-key-";
 
@@ -102,7 +114,10 @@ const settingsSchema = z.object({
   config: z.object({ [`croft:${stateKeySetting}`]: z.object({ secure: z.string() }) }),
 });
 
-/** @param settings the text of Pulumi.STACK.yaml @returns undefined unless that has a state key under a passphrase */
+/**
+ * @param settings the text of Pulumi.STACK.yaml
+ * @returns undefined unless that has a state key under a passphrase
+ */
 export function encryptedStateKey(settings: string) {
   const { data } = settingsSchema.safeParse(parse(settings));
   return data && { salt: data.encryptionsalt, value: Object.values(data.config)[0]!.secure };

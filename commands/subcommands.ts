@@ -12,7 +12,10 @@ type Subcommand = { readonly summary: string } & (
 
 type Subcommands = Readonly<Record<string, Subcommand>>;
 
-/** The subcommands of `npx croft` by task, in the order of its help. Each is loaded only when it runs. */
+/**
+ * The subcommands of `npx croft` by task, in the order of its help. Each is loaded only when it
+ * runs.
+ */
 export const TASKS: Readonly<Record<string, Subcommands>> = {
   "Set up and change a site": {
     init: {

@@ -30,14 +30,18 @@ export interface DatacentreArgs {
   readonly site: Site;
   readonly artifacts: SiteArtifacts;
   readonly secrets: Secrets;
-  /** The names of those that come from the program. The state has them for the commands. @default none */
+  /**
+   * The names of those that come from the program. The state has them for the commands.
+   * @default none
+   */
   readonly programSecrets?: readonly string[];
 }
 
 /**
  * A whole site, from the bottom up. docs/architecture.md describes the layers.
  *
- * Creates: the components of stages.ts; the IngressPrivacy; the cluster's provider; with a cluster, the AppliedSite.
+ * Creates: the components of stages.ts; the IngressPrivacy; the cluster's provider; with a cluster,
+ * the AppliedSite.
  */
 export class Datacentre extends pulumi.ComponentResource {
   static readonly type = "croft:index:Datacentre";
@@ -56,12 +60,14 @@ export class Datacentre extends pulumi.ComponentResource {
 
   constructor(name: string, args: DatacentreArgs, opts?: pulumi.ComponentResourceOptions) {
     const { artifacts, secrets } = args;
-    // Moving a release into an included file changes the inventory's order, and must not change a resource.
+    // Moving a release into an included file changes the inventory's order, and must not change a
+    // resource.
     const byName = args.site.releases.toSorted((first, second) =>
       first.name < second.name ? -1 : 1,
     );
     const site = { ...args.site, releases: byName };
-    // Validate all layers before the first resource is created: a run that fails halfway has already changed hosts.
+    // Validate all layers before the first resource is created: a run that fails halfway has
+    // already changed hosts.
     refuse(`${Datacentre.type} "${name}"`, [
       ...lockFaults(site, artifacts),
       ...artifacts.faults,
@@ -109,7 +115,10 @@ export class Datacentre extends pulumi.ComponentResource {
     });
   }
 
-  /** Created at the first call, so that a site without objects has none. Undefined if the site has no cluster. */
+  /**
+   * Created at the first call, so that a site without objects has none. Undefined if the site has
+   * no cluster.
+   */
   kubernetesProvider(): Provider | undefined {
     return (this.provider ??=
       this.cluster && apiProvider(this.site.name, this.cluster, this, this.admission));

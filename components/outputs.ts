@@ -7,7 +7,10 @@ export interface DatacentreOutputs {
   readonly roaming: Readonly<Record<string, pulumi.Output<string>>>;
   /** tinc's files of each roaming member, by name and by path under /etc/tinc/croft/; secret. */
   readonly roamingTinc?: Readonly<Record<string, pulumi.Output<Readonly<Record<string, string>>>>>;
-  /** ceph.conf and keyring of each roaming member that may mount the CephFS, by name and by path under /etc/ceph/; secret. */
+  /**
+   * ceph.conf and keyring of each roaming member that may mount the CephFS, by name and by path
+   * under /etc/ceph/; secret.
+   */
   readonly roamingCeph?: Readonly<Record<string, pulumi.Output<Readonly<Record<string, string>>>>>;
   /** The DNS servers and the search domain of each roaming member that may be away, by name. */
   readonly roamingDns?: Readonly<Record<string, readonly string[]>>;
@@ -45,5 +48,8 @@ export interface Opening {
   readonly forwardTo?: string;
 }
 
-/** By "edge:22/tcp" for the port of a host, "home.example.org:51820/udp" for one of the router, or a URL. */
+/**
+ * By "edge:22/tcp" for the port of a host, "home.example.org:51820/udp" for one of the router, or a
+ * URL.
+ */
 export type Exposure = Readonly<Record<string, Opening>>;

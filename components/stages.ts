@@ -1,4 +1,7 @@
-/** The components of a site, from the bottom up. Each stage returns what it was given, and what later ones need of its own. */
+/**
+ * The components of a site, from the bottom up. Each stage returns what it was given, and what
+ * later ones need of its own.
+ */
 import type { Provider } from "@pulumi/kubernetes/provider";
 import type * as pulumi from "@pulumi/pulumi";
 import type { ArtifactSources } from "../artifacts/resolve";

@@ -2,7 +2,10 @@ import { createHash, randomBytes } from "node:crypto";
 
 const TIMEOUT_SECONDS = 10;
 
-/** One request to a device of the local network. @throws Error that names the device, unless it answers with success */
+/**
+ * One request to a device of the local network.
+ * @throws Error that names the device, unless it answers with success
+ */
 export async function ask(url: string, request: RequestInit = {}): Promise<Response> {
   return successful(await send(url, request));
 }

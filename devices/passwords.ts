@@ -1,4 +1,7 @@
-/** The stack secret and environment variable for the password of each kind of device, and for the MaaS API key. */
+/**
+ * The stack secret and environment variable for the password of each kind of device, and for the
+ * MaaS API key.
+ */
 export const names = {
   "digital-loggers": {
     secret: "digitalLoggersPassword",

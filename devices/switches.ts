@@ -6,14 +6,19 @@ import type { Power } from "../inventory/site";
 import { ask, digestAuthorization, send, successful } from "./http";
 import type { Passwords } from "./passwords";
 
-/** A device of any kind that controls a machine's power. Errors name the device, not the machine. */
+/**
+ * A device of any kind that controls a machine's power. Errors name the device, not the machine.
+ */
 export interface Switch {
   on(): Promise<void>;
   /** Cuts the power at once. @default absent: it can only switch on */
   off?(): Promise<void>;
   /** Whether there is power now. @default absent: the device does not report it */
   state?(): Promise<"on" | "off">;
-  /** Address of the network card that must be allowed to wake the machine before it shuts down. @default absent: none */
+  /**
+   * Address of the network card that must be allowed to wake the machine before it shuts down.
+   * @default absent: none
+   */
   readonly wakingCard?: string;
 }
 
@@ -40,7 +45,10 @@ export function switchOf(power: Power | undefined, passwords: Passwords): Switch
   }
 }
 
-/** @param device "http://192.168.1.61" @see shelly-api-docs.shelly.cloud, Gen2, Switch.Set and Switch.GetStatus */
+/**
+ * @param device "http://192.168.1.61"
+ * @see shelly-api-docs.shelly.cloud, Gen2, Switch.Set and Switch.GetStatus
+ */
 export function shelly(device: string): Switch {
   const turn = async (on: boolean) => {
     await ask(`${device}/rpc/Switch.Set?id=0&on=${on}`);
@@ -61,7 +69,8 @@ export function tasmota(device: string): Switch {
   const command = async (cmnd: string) => {
     const url = `${device}/cm?cmnd=${encodeURIComponent(cmnd)}`;
     const answer = await (await ask(url, { headers: { Referer: await referer(device) } })).text();
-    // A device with several relays numbers them. One that refuses a command answers with success as well.
+    // A device with several relays numbers them. One that refuses a command answers with success as
+    // well.
     const state = /"POWER1?": *"(ON|OFF)"/.exec(answer)?.[1];
     if (state === undefined) throw new Error(`${new URL(device).host} answers ${answer}`);
     return state === "ON" ? "on" : "off";
@@ -74,8 +83,8 @@ export function tasmota(device: string): Switch {
 }
 
 /**
- * Tasmota accepts only requests whose Referer is its own web UI. It recognises that by its IPv4 address, not by the name
- * that a router gives it.
+ * Tasmota accepts only requests whose Referer is its own web UI. It recognises that by its IPv4
+ * address, not by the name that a router gives it.
  * @see tasmota.github.io, Commands, SetOption128
  */
 async function referer(device: string): Promise<string> {
@@ -87,7 +96,8 @@ async function referer(device: string): Promise<string> {
 
 /**
  * One outlet of a switch whose REST API is enabled, under "External APIs" in its web UI.
- * @param device "http://192.168.1.70" @param outlet from 1, as on the switch; the interface counts from 0
+ * @param device "http://192.168.1.70"
+ * @param outlet from 1, as on the switch; the interface counts from 0
  * @see digital-loggers.com/rest.html
  */
 export function digitalLoggers(
@@ -99,7 +109,8 @@ export function digitalLoggers(
   const path = `/restapi/relay/outlets/${outlet - 1}/state/`;
   const request = async (method: "GET" | "PUT", value?: boolean) => {
     const body = value === undefined ? {} : { body: new URLSearchParams({ value: String(value) }) };
-    // The switch refuses changes without the first header, which protects against cross-site request forgery.
+    // The switch refuses changes without the first header, which protects against cross-site
+    // request forgery.
     const headers = { "X-CSRF": "x", Accept: "application/json" };
     const first = await send(device + path, { method, headers, ...body });
     if (first.status !== 401) return successful(first);
@@ -124,9 +135,12 @@ export function digitalLoggers(
 
 const IPMI_SECONDS = 30;
 
-/** The machine's BMC, through Debian's ipmitool on this workstation. @see ipmitool(1), chassis power */
+/**
+ * The machine's BMC, through Debian's ipmitool on this workstation. @see ipmitool(1), chassis power
+ */
 export function ipmi(address: string, user: string, password: Password): Switch {
-  // Enough to switch. By default it asks for an administrator's session, which is refused to a user with fewer rights.
+  // Enough to switch. By default it asks for an administrator's session, which is refused to a user
+  // with fewer rights.
   const device = ["-I", "lanplus", "-H", address, "-U", user, "-L", "OPERATOR", "-E"];
   const power = async (command: string) =>
     ipmitool([...device, "chassis", "power", command], await password());
@@ -154,8 +168,8 @@ function ipmitool(args: readonly string[], password: string): Promise<string> {
 }
 
 /**
- * Wakes a machine whose firmware and network card allow it. Nothing answers, so whether it worked shows only on the
- * machine itself.
+ * Wakes a machine whose firmware and network card allow it. Nothing answers, so whether it worked
+ * shows only on the machine itself.
  * @param network broadcast address of the machine's network
  * @see AMD, "Magic Packet Technology", publication 20213
  */

@@ -12,7 +12,10 @@ export function stemOf(text = ""): string | undefined {
   return parseAddress(text)?.kind() === "ipv4" ? text.replace(/\.\d+$/, "") : undefined;
 }
 
-/** Parses "192.168.1.240-192.168.1.250" or a single address. Addresses that end in 0 or 255 are not host addresses. */
+/**
+ * Parses "192.168.1.240-192.168.1.250" or a single address. Addresses that end in 0 or 255 are not
+ * host addresses.
+ */
 export function parseRange(text: string): AddressRange | undefined {
   const [first = "", last = first, ...rest] = text.split(/ ?- ?/);
   const stem = stemOf(first);

@@ -52,7 +52,8 @@ function hostOf(host: DraftHost, all: readonly DraftHost[]): Host {
     className: present(host.className),
     architecture: present(host.architecture),
     roles: host.roles,
-    // Normalised, because hosts report this form, certificates accept only lower-case names, and names are compared.
+    // Normalised, because hosts report this form, certificates accept only lower-case names, and
+    // names are compared.
     address: canonical(present(host.address)),
     ...(host.ssh === undefined ? {} : { ssh: canonical(host.ssh) }),
     port: host.port,

@@ -16,5 +16,8 @@ export const defaults = {
   ],
 } as const;
 
-/** The value of `defaults`, which names the inventory's format. Another default for any field needs another year. */
+/**
+ * The value of `defaults`, which names the inventory's format. Another default for any field needs
+ * another year.
+ */
 export const defaultsYear = 2027;

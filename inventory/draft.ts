@@ -15,19 +15,23 @@ type Loose<T> = T extends readonly (infer Item)[]
     : T;
 
 /**
- * An inventory without the values that the schema refused, so that validation can continue with the rest and the user sees
- * all faults in one run. Every value in it is valid by itself; anything may be missing.
+ * An inventory without the values that the schema refused, so that validation can continue with the
+ * rest and the user sees all faults in one run. Every value in it is valid by itself; anything may
+ * be missing.
  */
 export interface Draft {
   readonly inventory: Loose<Inventory>;
   /** In name order, with the values of their classes and the defaults filled in. */
   readonly hosts: readonly DraftHost[];
   /**
-   * False if the schema refused something that decides which host does what. Counting control planes would
-   * then only report that fault a second time.
+   * False if the schema refused something that decides which host does what. Counting control
+   * planes would then only report that fault a second time.
    */
   readonly rolesKnown: boolean;
-  /** Whether the schema refused the value at exactly this path, so that its absence is not another fault. */
+  /**
+   * Whether the schema refused the value at exactly this path, so that its absence is not another
+   * fault.
+   */
   readonly isRefused: (path: Path) => boolean;
   /** Like `isRefused`, for this path or anything inside it. */
   readonly hasRefused: (path: Path) => boolean;
@@ -36,7 +40,10 @@ export interface Draft {
 export interface DraftHost {
   readonly name: string;
   readonly className?: string;
-  /** False if its class was refused or does not exist. What the class would have provided is then not reported as missing. */
+  /**
+   * False if its class was refused or does not exist. What the class would have provided is then
+   * not reported as missing.
+   */
   readonly classKnown: boolean;
   readonly architecture?: Architecture;
   /** Sorted, without duplicates. */
@@ -133,7 +140,10 @@ function decidesRoles([section, name, field]: Path): boolean {
   return fields.includes(String(field)) || suggest(String(field), fields) !== undefined;
 }
 
-/** A copy without the values at the findings' paths: entries of mappings are removed, items of lists become undefined. */
+/**
+ * A copy without the values at the findings' paths: entries of mappings are removed, items of lists
+ * become undefined.
+ */
 function without(value: unknown, findings: readonly Finding[]): unknown {
   const copy = structuredClone(value);
   if (!isMapping(copy)) return {};

@@ -14,8 +14,9 @@ import { UsageError } from "./usage-error";
 export type Edit = readonly [path: Path, value: unknown];
 
 /**
- * An inventory's text with these values. Comments, order, quotes and spaces stay, which serialising the parsed document would
- * lose. No other value changes: if an anchor is edited, the aliases that were not meant get its former value.
+ * An inventory's text with these values. Comments, order, quotes and spaces stay, which serialising
+ * the parsed document would lose. No other value changes: if an anchor is edited, the aliases that
+ * were not meant get its former value.
  * @throws UsageError when it is written in a way that cannot be edited safely
  */
 export function withValues(text: string, ...edits: readonly Edit[]): string {

@@ -18,8 +18,8 @@ const withStrictFloats = (tags: Tags): Tags =>
   ) as Tags;
 
 /**
- * Options for reading YAML as Helm does: version 1.1 (`yes` is true, 0644 is octal, the last of two equal keys counts), but
- * without timestamps and base-60 numbers.
+ * Options for reading YAML as Helm does: version 1.1 (`yes` is true, 0644 is octal, the last of two
+ * equal keys counts), but without timestamps and base-60 numbers.
  * @see sigs.k8s.io/yaml
  */
 export const helmYaml = {

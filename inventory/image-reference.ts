@@ -14,7 +14,10 @@ const pattern = new RegExp(
   `^(?:(${registry})/)?(${part}(?:/${part})*):(${tagPattern})(?:@sha256:([0-9a-f]{64}))?$`,
 );
 
-/** Expands a short name as Docker does. Undefined if the string is not an image reference with a tag. */
+/**
+ * Expands a short name as Docker does. Undefined if the string is not an image reference with a
+ * tag.
+ */
 export function parseImage(text: string): ImageReference | undefined {
   const [, host = "docker.io", name, tag, sha256] = pattern.exec(text) ?? [];
   if (name === undefined || tag === undefined) return undefined;

@@ -2,8 +2,8 @@ import { RunError } from "@pulumi/pulumi/errors";
 import { type Fault, renderFault } from "./fault";
 
 /**
- * All faults of an inventory. It is a `RunError`, so that Pulumi prints the message without a stack trace: the user has to
- * correct a YAML file, not the Pulumi program.
+ * All faults of an inventory. It is a `RunError`, so that Pulumi prints the message without a stack
+ * trace: the user has to correct a YAML file, not the Pulumi program.
  */
 export class InventoryError extends RunError {
   readonly faults: readonly Fault[];

@@ -21,7 +21,10 @@ export interface JsonSchema {
   readonly additionalProperties?: JsonSchema | false;
 }
 
-/** The schema of an inventory for editors: completion, descriptions, and basic validation while typing. */
+/**
+ * The schema of an inventory for editors: completion, descriptions, and basic validation while
+ * typing.
+ */
 export function inventoryJsonSchema(layers: readonly InventoryLayer[]): JsonSchema {
   const { $schema, ...rest } = z.toJSONSchema(inventorySchema(layers), {
     target: "draft-7",

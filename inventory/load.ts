@@ -22,7 +22,8 @@ export interface SiteFiles {
 }
 
 /**
- * Reads an inventory and looks for the charts it names. Faults name the files as they were given here.
+ * Reads an inventory and looks for the charts it names. Faults name the files as they were given
+ * here.
  * @param layers the list in components/layers.ts
  * @param warn receives a line for each setting that is valid but probably does not work
  * @throws InventoryError with all faults at once
@@ -47,7 +48,9 @@ export function textsOf(files: SiteFiles): Texts {
   };
 }
 
-/** Reads files relative to the project; undefined for one that cannot be read. @throws TextFileError */
+/**
+ * Reads files relative to the project; undefined for one that cannot be read. @throws TextFileError
+ */
 export const textAt =
   (project: string) =>
   (file: string): string | undefined => {

@@ -1,7 +1,10 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 
-/** The files in and below a folder of plain manifests, in name order. None for a chart, or for a folder of charts. */
+/**
+ * The files in and below a folder of plain manifests, in name order. None for a chart, or for a
+ * folder of charts.
+ */
 export function manifestFiles(path: string): string[] {
   if (
     !statSync(path, { throwIfNoEntry: false })?.isDirectory() ||

@@ -9,7 +9,10 @@ export interface Network {
   readonly prefix: number;
 }
 
-/** Accepts only four decimal parts, or IPv6 without a zone. Parsers disagree about lenient forms ("10.1", "010.0.0.1"). */
+/**
+ * Accepts only four decimal parts, or IPv6 without a zone. Parsers disagree about lenient forms
+ * ("10.1", "010.0.0.1").
+ */
 export function parseAddress(text: string): Address | undefined {
   if (ipaddr.IPv4.isValidFourPartDecimal(text)) return ipaddr.IPv4.parse(text);
   if (text.includes(":") && !text.includes("%") && ipaddr.IPv6.isValid(text)) {
@@ -18,7 +21,10 @@ export function parseAddress(text: string): Address | undefined {
   return undefined;
 }
 
-/** Parses "10.66.0.0/24". An address with host bits set is refused; `networkOf` gives the network that was probably meant. */
+/**
+ * Parses "10.66.0.0/24". An address with host bits set is refused; `networkOf` gives the network
+ * that was probably meant.
+ */
 export function parseNetwork(text: string): Network | undefined {
   const parsed = parseCidr(text);
   return parsed && first(parsed).toString() === parsed.address.toString() ? parsed : undefined;
@@ -103,7 +109,10 @@ const special = (
   ] as const
 ).map(([text, what]) => ({ text, what, network: parseNetwork(text)! }));
 
-/** The range of special addresses that a network overlaps: "127.0.0.0/8 (loopback addresses)". @see RFC 6890 */
+/**
+ * The range of special addresses that a network overlaps: "127.0.0.0/8 (loopback addresses)".
+ * @see RFC 6890
+ */
 export function specialRange(network: Network): string | undefined {
   const found = special.find((range) => overlap(range.network, network));
   return found && `${found.text} (${found.what})`;
@@ -132,8 +141,8 @@ export function specialRangeOf(text: string): string | undefined {
 }
 
 /**
- * Whether it is a public IPv4 address. An IPv6 address proves nothing: home networks have public ones too, behind the
- * router's firewall.
+ * Whether it is a public IPv4 address. An IPv6 address proves nothing: home networks have public
+ * ones too, behind the router's firewall.
  */
 export function isPublic(text: string): boolean {
   const address = parseAddress(text);

@@ -8,7 +8,10 @@ export function onOneLine(value: unknown): string {
 /** Maximum length of a value in a message. */
 const longest = 80;
 
-/** A value in quotes, as messages show it: on one line, without control characters for a terminal, and shortened. */
+/**
+ * A value in quotes, as messages show it: on one line, without control characters for a terminal,
+ * and shortened.
+ */
 export function quoted(value: string): string {
   const short = value.length > longest ? `${value.slice(0, longest - 3)}...` : value;
   return printable(JSON.stringify(short));
@@ -32,5 +35,8 @@ export function shown(value: string): string {
   return plain && value.search(unprintable) < 0 ? value : quoted(value);
 }
 
-/** Control and formatting characters, line separators that JSON leaves as they are, and all spaces except the plain one. */
+/**
+ * Control and formatting characters, line separators that JSON leaves as they are, and all spaces
+ * except the plain one.
+ */
 const unprintable = /(?:[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]|(?! )\p{Zs})+/gu;

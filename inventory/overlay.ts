@@ -3,11 +3,11 @@ import { isMapping } from "./is-mapping";
 import { type Position, positionKey, type Source } from "./source";
 
 /**
- * Merges an overlay over an inventory. Mappings are merged key by key. Everything else, including lists, is replaced
- * together with its position, so that a fault in it names the overlay's file.
+ * Merges an overlay over an inventory. Mappings are merged key by key. Everything else, including
+ * lists, is replaced together with its position, so that a fault in it names the overlay's file.
  *
- * Entries for hosts that the inventory does not have are ignored: an overlay says how machines are reached, and it may
- * know more machines than this inventory uses.
+ * Entries for hosts that the inventory does not have are ignored: an overlay says how machines are
+ * reached, and it may know more machines than this inventory uses.
  */
 export function overlaid(inventory: Source, overlay: Source): Source {
   const positions = new Map(inventory.positions);
@@ -28,7 +28,8 @@ function merge(
     return over;
   }
   const merged: Record<string, unknown> = { ...base };
-  // A host at another address is another machine, so its former SSH address, power device and MaaS no longer apply.
+  // A host at another address is another machine, so its former SSH address, power device and MaaS
+  // no longer apply.
   if (path.length === 2 && path[0] === "hosts" && Object.hasOwn(over, "address")) {
     delete merged["ssh"];
     delete merged["power"];
@@ -56,7 +57,10 @@ function movesHosts({ hosts }: Record<string, unknown>): boolean {
   );
 }
 
-/** Other machines, such as a twin's, must not put their backups into the site's bucket, where they would be the newest. */
+/**
+ * Other machines, such as a twin's, must not put their backups into the site's bucket, where they
+ * would be the newest.
+ */
 function withoutBucket(base: unknown, over: unknown): unknown {
   if (!isMapping(base) || !isMapping(over) || !isMapping(base["backups"])) return base;
   const backups = { ...base["backups"] };

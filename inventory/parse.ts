@@ -12,7 +12,8 @@ export interface Parsed {
 }
 
 /**
- * Parses YAML 1.2 into plain data with positions. Aliases and merge keys are expanded, and tags are refused.
+ * Parses YAML 1.2 into plain data with positions. Aliases and merge keys are expanded, and tags are
+ * refused.
  *
  * @param least the minimum content of such a file, suggested if it is empty
  */
@@ -68,7 +69,10 @@ export function parseYaml({ file, text: written }: SourceText, least: string): P
   return { source: { value, positions }, faults: walk.faults };
 }
 
-/** An inventory as plain data that is not validated; undefined if the text is empty. @throws InventoryError if it cannot be parsed */
+/**
+ * An inventory as plain data that is not validated; undefined if the text is empty.
+ * @throws InventoryError if it cannot be parsed
+ */
 export function inventoryData(text: string, file = "inventory"): unknown {
   if (/^(\s|#.*(\n|$))*$/.test(text)) return undefined;
   const { source, faults } = parseYaml({ file, text }, "one key");

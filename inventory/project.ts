@@ -5,7 +5,10 @@ import { previewedInventory } from "./replacement";
 import { didYouMean } from "./suggest";
 import { readText } from "./text-file";
 
-/** The nearest folder upwards with a Pulumi.yaml: the engine starts the Pulumi program and plugins in folders below it. */
+/**
+ * The nearest folder upwards with a Pulumi.yaml: the engine starts the Pulumi program and plugins
+ * in folders below it.
+ */
 export function projectFolder(from: string): string {
   if (existsSync(join(from, "Pulumi.yaml"))) return from;
   const parent = dirname(from);
@@ -46,7 +49,10 @@ export function stacksOf(project: string): string[] {
   return readdirSync(project).flatMap((name) => /^Pulumi\.(.+)\.yaml$/.exec(name)?.[1] ?? []);
 }
 
-/** Path of the inventory that a stack uses, relative to the project: from Pulumi.<stack>.yaml, or the default. */
+/**
+ * Path of the inventory that a stack uses, relative to the project: from Pulumi.<stack>.yaml, or
+ * the default.
+ */
 export function inventoryOf(project: string, stack: string, file = `Pulumi.${stack}.yaml`): string {
   const previewed = previewedInventory(stack);
   if (previewed !== undefined) return previewed;
@@ -70,7 +76,9 @@ export function isEncrypted(value: unknown): boolean {
   return "secure" in value || Object.values(value).some(isEncrypted);
 }
 
-/** The settings in Pulumi.<stack>.yaml as they are written, by their full keys: "croft:inventory". */
+/**
+ * The settings in Pulumi.<stack>.yaml as they are written, by their full keys: "croft:inventory".
+ */
 export function writtenConfigOf(project: string, stack: string): [key: string, value: unknown][] {
   const file = join(project, `Pulumi.${stack}.yaml`);
   const { config } = ((existsSync(file) && parse(readText(file))) || {}) as {
@@ -99,7 +107,10 @@ export function plainConfigOf(project: string, stack: string): Record<string, st
   return Object.fromEntries(entries);
 }
 
-/** Text of a stack's own inventory file. @param path another one, relative to the project @throws Error if there is none */
+/**
+ * Text of a stack's own inventory file. @param path another one, relative to the project
+ * @throws Error if there is none
+ */
 export function readInventory(
   root: string,
   stack: string,
@@ -116,7 +127,10 @@ export function readInventory(
   return readText(full, path);
 }
 
-/** Croft's own folder. Searched for upwards, since compiled files lie one level deeper than their sources. */
+/**
+ * Croft's own folder. Searched for upwards, since compiled files lie one level deeper than their
+ * sources.
+ */
 export function packageRoot(): string {
   for (let folder = __dirname; folder !== dirname(folder); folder = dirname(folder)) {
     if (existsSync(join(folder, "package.json"))) {

@@ -1,6 +1,9 @@
 /** A Helm chart that a registry or a repository publishes. */
 export interface PublishedChart {
-  /** "oci://registry.example.org/charts/wiki", or a repository's URL and the chart's name: "https://charts.example.org/wiki". */
+  /**
+   * "oci://registry.example.org/charts/wiki", or a repository's URL and the chart's name:
+   * "https://charts.example.org/wiki".
+   */
   readonly url: string;
   /** "1.2.3" */
   readonly version: string;

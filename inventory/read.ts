@@ -23,7 +23,10 @@ export interface Texts {
   readonly readIncluded?: ReadIncluded;
   /** What is found at a path relative to the project. @default every path is a chart */
   readonly chartAt?: (path: string) => ChartPlace;
-  /** The text of a values file; undefined if it cannot be read. It may throw a TextFileError. @default every file is empty */
+  /**
+   * The text of a values file; undefined if it cannot be read. It may throw a TextFileError.
+   * @default every file is empty
+   */
   readonly textAt?: (path: string) => string | undefined;
 }
 
@@ -58,7 +61,10 @@ export function siteWithoutHostKeys({ layers, source, draft, faults }: Examinati
   return siteOf(layers, source.value, { ...draft, hosts });
 }
 
-/** The hosts of an inventory whose other sections may be in another format. @throws InventoryError with the faults of the hosts */
+/**
+ * The hosts of an inventory whose other sections may be in another format.
+ * @throws InventoryError with the faults of the hosts
+ */
 export function readHosts(layers: readonly InventoryLayer[], texts: Texts): Host[] {
   const { draft, faults } = examine(layers, texts);
   const ofHosts = faults.filter(({ path }) => /^(hosts|classes)\b/.test(path));

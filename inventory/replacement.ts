@@ -12,7 +12,10 @@ export const restoredStep = "restored";
 /** The step after which the inventory names the new machines. */
 export const inventoryStep = "inventory";
 
-/** Set for the command's own runs of Pulumi: to the `proposedInventory` for its preview, and otherwise to any text. */
+/**
+ * Set for the command's own runs of Pulumi: to the `proposedInventory` for its preview, and
+ * otherwise to any text.
+ */
 export const replacingVariable = "CROFT_REPLACING";
 
 /** A copy of the inventory with the new machines, relative to the project. */
@@ -24,7 +27,10 @@ export const previewedInventory = (stack: string): string | undefined =>
     ? proposedInventory(stack)
     : undefined;
 
-/** Why no other run of Pulumi may begin, which would start releases without their data; undefined if one may. */
+/**
+ * Why no other run of Pulumi may begin, which would start releases without their data; undefined if
+ * one may.
+ */
 export function unfinishedReplacement(project: string, stack: string): string | undefined {
   const file = replacementFile(stack);
   if (!existsSync(join(project, file))) return undefined;

@@ -6,7 +6,9 @@ import { locate, type Source, valueAt } from "./source";
 const mention = /\$\(site:[^)]*\)/g;
 const domainMention = "$(site:domain)";
 
-/** That of the web apps, or else of the hosts. @param inventory plain data, which may have faults */
+/**
+ * That of the web apps, or else of the hosts. @param inventory plain data, which may have faults
+ */
 export function domainOf(inventory: unknown): string | undefined {
   const domain = valueAt(inventory, ["web", "domain"]) ?? valueAt(inventory, ["domain"]);
   return typeof domain === "string" ? domain.toLowerCase() : undefined;

@@ -2,9 +2,9 @@ import type { architectures, facings, roles, states } from "./schema/host";
 import type { SectionFacts } from "./sections";
 
 /**
- * A validated inventory, with defaults filled in and all references resolved. Everything downstream (plans,
- * renders, components) takes this and nothing else; it holds no secret. Addresses, names and networks are normalised to the
- * form that hosts report.
+ * A validated inventory, with defaults filled in and all references resolved. Everything downstream
+ * (plans, renders, components) takes this and nothing else; it holds no secret. Addresses, names
+ * and networks are normalised to the form that hosts report.
  */
 export interface Site extends SectionFacts {
   /** Name of the environment, a DNS label; also the cluster's name. */
@@ -15,9 +15,15 @@ export interface Site extends SectionFacts {
   readonly peers: readonly RoamingPeer[];
   /** Domain of the hosts' names, in lower case. @default absent: they are unqualified */
   readonly domain?: string;
-  /** Machines that are known by name and not managed, sorted by name. @default absent: there are none */
+  /**
+   * Machines that are known by name and not managed, sorted by name.
+   * @default absent: there are none
+   */
   readonly neighbours?: readonly Neighbour[];
-  /** Whether all hosts filter packets. @default absent: it is turned off, except on those that face the internet */
+  /**
+   * Whether all hosts filter packets.
+   * @default absent: it is turned off, except on those that face the internet
+   */
   readonly firewall?: true;
   readonly artifacts: Artifacts;
   /** NTP servers, host names or addresses. @default the four of the Debian pool */
@@ -35,7 +41,10 @@ export type Architecture = (typeof architectures)[number];
 export type Role = (typeof roles)[number];
 
 export interface Host {
-  /** DNS label, equal to the machine's `hostname`. It identifies the host everywhere, instead of an index or an address. */
+  /**
+   * DNS label, equal to the machine's `hostname`. It identifies the host everywhere, instead of an
+   * index or an address.
+   */
   readonly name: string;
   readonly className: string;
   readonly architecture: Architecture;
@@ -51,7 +60,10 @@ export interface Host {
   readonly hostKey: string;
   /** The host through which SSH reaches it. @default absent: it is contacted directly */
   readonly jump?: Host;
-  /** The router (NAT) that it is behind. Only hosts behind the same one can connect to it. @default absent: any host can */
+  /**
+   * The router (NAT) that it is behind. Only hosts behind the same one can connect to it.
+   * @default absent: any host can
+   */
   readonly behind?: string;
   /** Address in the mesh, which identifies the host inside the cluster. */
   readonly meshAddress: string;
@@ -70,7 +82,10 @@ export interface Host {
   readonly taints: readonly string[];
 }
 
-/** `address` is that of the smart plug, power switch or BMC. With `wake-on-lan`, it is the network's broadcast address. */
+/**
+ * `address` is that of the smart plug, power switch or BMC. With `wake-on-lan`, it is the network's
+ * broadcast address.
+ */
 export type Power = { readonly address: string } & (
   | { readonly kind: "shelly" | "tasmota" }
   | {
@@ -117,14 +132,20 @@ export function isTainted({ taints }: Pick<Host, "taints">): boolean {
   return taints.some((taint) => !taint.endsWith(":PreferNoSchedule"));
 }
 
-/** Hosts that the clients of web apps connect to: the load balancers, or else the workers that run Traefik, if any does. */
+/**
+ * Hosts that the clients of web apps connect to: the load balancers, or else the workers that run
+ * Traefik, if any does.
+ */
 export function webEntryHosts(site: Site): readonly Host[] {
   const workers = withRole(site, "worker");
   const choices = [withRole(site, "load-balancer"), workers.filter((host) => !isTainted(host))];
   return choices.find(({ length }) => length > 0) ?? workers;
 }
 
-/** Hosts that mount the CephFS: the nodes of the cluster, or Ceph's own hosts on a site without a cluster. */
+/**
+ * Hosts that mount the CephFS: the nodes of the cluster, or Ceph's own hosts on a site without a
+ * cluster.
+ */
 export function mountingHosts<Some extends Pick<Host, "roles">>(
   hosts: readonly Some[],
 ): readonly Some[] {

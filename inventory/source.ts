@@ -18,7 +18,10 @@ export interface Position {
    * @default absent: it is what it looks like
    */
   readonly written?: string;
-  /** Whether its value is a spelled-out null. A key without a value is null too, but mostly a mistake. @default false */
+  /**
+   * Whether its value is a spelled-out null. A key without a value is null too, but mostly a
+   * mistake. @default false
+   */
   readonly isRemoval?: true;
 }
 
@@ -48,7 +51,10 @@ export function locate(source: Source, finding: Finding): Fault {
   return { file, line, column, path: pathText(finding.path), reason: finding.reason };
 }
 
-/** A mapping's own value for a name: a class may be called "constructor", and must not be found if it does not exist. */
+/**
+ * A mapping's own value for a name: a class may be called "constructor", and must not be found if
+ * it does not exist.
+ */
 export function ownValue<Value>(
   mapping: Readonly<Record<string, Value>>,
   name: string,

@@ -20,7 +20,10 @@ type Entry = Pair<Scalar, Node | null>;
 const entryIn = (map: YAMLMap, name: unknown) =>
   (map.items as Entry[]).find(({ key }) => (key.source ?? key.value) === name);
 
-/** The innermost mapping on a path that is written out, the path of its key, and that key's entry if it has one. */
+/**
+ * The innermost mapping on a path that is written out, the path of its key, and that key's entry if
+ * it has one.
+ */
 function locate(text: string, path: Path) {
   const root = parseDocument(text).contents as YAMLMap;
   let [map, depth] = [root, 1];
@@ -38,7 +41,10 @@ export function offsetOf(text: string, path: Path): number {
   return entry?.key.range![0] ?? map.range![1];
 }
 
-/** The text with one value of `data` written into it. What an alias or a merge key provides on the way is written out. */
+/**
+ * The text with one value of `data` written into it. What an alias or a merge key provides on the
+ * way is written out.
+ */
 export function splice(text: string, path: Path, data: unknown): string {
   const { root, map, at, entry } = locate(text, path);
   const value = valueAt(data, at);

@@ -1,6 +1,9 @@
 import { shown } from "./one-line";
 
-/** Words that resemble a known one and mean something else: a 32-bit architecture, or the opposite of offline. */
+/**
+ * Words that resemble a known one and mean something else: a 32-bit architecture, or the opposite
+ * of offline.
+ */
 const knownSpellings = ["armel", "armhf", "armv6", "armv7", "online"];
 
 /** What `uname -m` and other tools call the same thing. */
@@ -10,7 +13,10 @@ const synonyms = new Map([
   ["master", "control-plane"],
 ]);
 
-/** The known word that was probably meant: at most two letters are wrong, and less than half of the word, or two are swapped. */
+/**
+ * The known word that was probably meant: at most two letters are wrong, and less than half of the
+ * word, or two are swapped.
+ */
 export function suggest(word: string, known: readonly string[]): string | undefined {
   if (knownSpellings.includes(word.toLowerCase())) return undefined;
   const same = synonyms.get(word.toLowerCase());
@@ -46,8 +52,8 @@ export function didYouMean(word: string, known: readonly string[]): string {
 }
 
 /**
- * Number of typing errors between two words: letters missing, added or changed, or two neighbours swapped (optimal
- * string alignment distance). Case is ignored.
+ * Number of typing errors between two words: letters missing, added or changed, or two neighbours
+ * swapped (optimal string alignment distance). Case is ignored.
  */
 function distance(left: string, right: string): number {
   const [a, b] = [left.toLowerCase(), right.toLowerCase()];
@@ -67,7 +73,9 @@ function distance(left: string, right: string): number {
   return row[b.length]!;
 }
 
-/** The command line that runs one of Croft's subcommands. @param args its arguments, as one string */
+/**
+ * The command line that runs one of Croft's subcommands. @param args its arguments, as one string
+ */
 export function command(name: string, args = ""): string {
   return `npx croft ${name} ${args}`.trimEnd();
 }

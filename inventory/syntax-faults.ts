@@ -42,7 +42,10 @@ export interface SyntaxFault {
   readonly reason: string;
 }
 
-/** The first reason why a file in another tool's format cannot be turned into data. @param documents all of the text's */
+/**
+ * The first reason why a file in another tool's format cannot be turned into data.
+ * @param documents all of the text's
+ */
 export function firstYamlFault(
   documents: readonly Document.Parsed[],
   text: string,
@@ -64,8 +67,9 @@ export function syntaxFaults(document: Document.Parsed, text: string): SyntaxFau
 }
 
 /**
- * The first no-break space, as text from a web page has it, at the start of a line or after a colon. YAML reads it as a
- * letter, so the line is indented differently than it looks, or has no value at all.
+ * The first no-break space, as text from a web page has it, at the start of a line or after a
+ * colon. YAML reads it as a letter, so the line is indented differently than it looks, or has no
+ * value at all.
  */
 function oddSpace(document: Document.Parsed, text: string): SyntaxFault | undefined {
   let offset = -1;
@@ -84,7 +88,10 @@ function oddSpace(document: Document.Parsed, text: string): SyntaxFault | undefi
   return { offset, wholeLine: false, reason };
 }
 
-/** Where a quote was opened that is never closed. The library reports where its text ends, which may be far below. */
+/**
+ * Where a quote was opened that is never closed. The library reports where its text ends, which may
+ * be far below.
+ */
 function openQuote(document: Document.Parsed, error: YAMLError): number | undefined {
   if (error.code !== "MISSING_CHAR" || !isQuote(error.message)) return undefined;
   let opened: number | undefined;
@@ -96,7 +103,9 @@ function openQuote(document: Document.Parsed, error: YAMLError): number | undefi
   return opened;
 }
 
-/** After a tab or a broken line the parser guesses, and most further errors only follow from that. */
+/**
+ * After a tab or a broken line the parser guesses, and most further errors only follow from that.
+ */
 function worthReporting(errors: readonly YAMLError[]): YAMLError[] {
   const tabs = errors.filter(({ code }) => code === "TAB_AS_INDENT");
   const plain = errors.filter(({ code }) => code === "TAG_RESOLVE_FAILED");

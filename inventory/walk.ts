@@ -15,8 +15,8 @@ import { type Position, positionKey } from "./source";
 export const noTags = "tags (!name) are not supported; write a plain value";
 
 /**
- * Turns YAML nodes into plain data, and notes the position of each part and everything that an inventory may not use.
- * The document must have no `expansionFault`.
+ * Turns YAML nodes into plain data, and notes the position of each part and everything that an
+ * inventory may not use. The document must have no `expansionFault`.
  */
 export class Walk {
   readonly faults: Fault[] = [];
@@ -122,7 +122,8 @@ export class Walk {
 }
 
 /**
- * 1.10, 0644 and 1e3 are not the numbers they look like. "no" is a string here, but false to Helm and others with YAML 1.1.
+ * 1.10, 0644 and 1e3 are not the numbers they look like. "no" is a string here, but false to Helm
+ * and others with YAML 1.1.
  */
 function deceptive(node: Node | null): string | undefined {
   if (!isScalar(node) || node.type !== "PLAIN" || node.source === undefined) return undefined;

@@ -1,4 +1,7 @@
-/** What Croft refuses in every YAML file of the user's, although the parser accepts it. No message quotes a value, which may be a secret. */
+/**
+ * What Croft refuses in every YAML file of the user's, although the parser accepts it. No message
+ * quotes a value, which may be a secret.
+ */
 import { type Document, isAlias, isCollection, isNode, isPair, type Node } from "yaml";
 import { codeOf } from "./one-line";
 import { maxBytes, maxMebibytes } from "./text-file";
@@ -9,12 +12,18 @@ export interface LimitFault {
   readonly reason: string;
 }
 
-/** Maximum nesting of mappings and lists: far more than any chart needs, far less than would overflow the stack. */
+/**
+ * Maximum nesting of mappings and lists: far more than any chart needs, far less than would
+ * overflow the stack.
+ */
 export const deepest = 64;
 
 export const tooDeep = `is nested more than ${deepest} levels deep; flatten it`;
 
-/** Control characters except tab and line endings, a byte order mark inside the text, and a CR that is no part of a CRLF. */
+/**
+ * Control characters except tab and line endings, a byte order mark inside the text, and a CR that
+ * is no part of a CRLF.
+ */
 const noCharacter = /[\0-\x08\x0b\x0c\x0e-\x1f\x7f]|(?<!^)\ufeff|\r(?!\n)/;
 
 /** Parsing such a text would give as many faults as bytes, or take all of it for one comment. */
@@ -35,9 +44,13 @@ interface Extent {
   readonly repeated: number;
 }
 
-/** Whether a document may be turned into data with all its aliases expanded. It visits each node once. */
+/**
+ * Whether a document may be turned into data with all its aliases expanded. It visits each node
+ * once.
+ */
 export function expansionFault(document: Document.Parsed): LimitFault | undefined {
-  // An alias means the last anchor of its name before it. That has no extent yet if the alias is inside it.
+  // An alias means the last anchor of its name before it. That has no extent yet if the alias is
+  // inside it.
   const anchors = new Map<string, { node: Node; extent?: Extent }>();
   let fault: LimitFault | undefined;
   const refuse = (node: Node, reason: string): Extent => {

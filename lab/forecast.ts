@@ -9,7 +9,10 @@ import { cacheFolder } from "./paths";
 import type { Progress } from "./progress";
 import { tools } from "./toolchain/releases";
 
-/** About how many seconds a build takes on two slow cores, in a first run. Each one profits from what those before it have compiled. */
+/**
+ * About how many seconds a build takes on two slow cores, in a first run. Each one profits from
+ * what those before it have compiled.
+ */
 const measuredSeconds: Readonly<Record<string, number>> = {
   pulumi: 310,
   "pulumi-language-nodejs": 45,
@@ -27,7 +30,10 @@ const measuredSeconds: Readonly<Record<string, number>> = {
   flanneld: 40,
 };
 
-/** The pace begins as if this much had been built at the measured one, so that a single build cannot swing the forecast. */
+/**
+ * The pace begins as if this much had been built at the measured one, so that a single build cannot
+ * swing the forecast.
+ */
 const assumedSeconds = 600;
 
 const secondsOf = (builds: Iterable<string>): number =>
@@ -49,7 +55,8 @@ function cached(): ReadonlySet<string> {
 const nameOf = (entry: string) => entry.replace(/-\d.*$/, "");
 
 /**
- * What the lab has to build for a site if nothing can be downloaded, without the images of its releases.
+ * What the lab has to build for a site if nothing can be downloaded, without the images of its
+ * releases.
  * @param known what needs no build
  */
 export function dueBuilds(site: Stating, known: ReadonlySet<string> = cached()): string[] {
@@ -64,8 +71,9 @@ export function dueBuilds(site: Stating, known: ReadonlySet<string> = cached()):
 }
 
 /**
- * Appends to the first progress line of each due build how many have begun, and the time left at the pace so far. The builds
- * may come in any order. Nothing is added when only another version is built, or when binaries are downloaded.
+ * Appends to the first progress line of each due build how many have begun, and the time left at
+ * the pace so far. The builds may come in any order. Nothing is added when only another version is
+ * built, or when binaries are downloaded.
  */
 export function withForecast(
   progress: Progress,

@@ -12,7 +12,10 @@ export function cacheFolder(): string {
   return process.env["CROFT_CACHE"] ?? join(homedir(), ".cache", "croft");
 }
 
-/** The workstation's kernel limits from before the first lab. They belong to no stack or checkout, so the cache has them. */
+/**
+ * The workstation's kernel limits from before the first lab. They belong to no stack or checkout,
+ * so the cache has them.
+ */
 export function limitsRecord(): string {
   return join(cacheFolder(), "limits.json");
 }

@@ -1,7 +1,10 @@
 /** Receives one line about what is being done; the caller decides where it is shown. */
 export type Progress = (line: string) => void;
 
-/** Writes to standard error, with the seconds since the start. Standard output is for a command's result. */
+/**
+ * Writes to standard error, with the seconds since the start. Standard output is for a command's
+ * result.
+ */
 export function stderrProgress(): Progress {
   const started = Date.now();
   return (line) => {

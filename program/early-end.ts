@@ -4,10 +4,10 @@ import * as pulumi from "@pulumi/pulumi";
 export const FAILED_AND_SAID_SO = 32;
 
 /**
- * Fails a run whose program ends while some of its resources are still waiting to be registered. If one of the
- * SDK's calls is answered with "unavailable", the SDK ends the program silently and with success. The engine
- * would then report success for less than was declared, and delete existing resources that it has not heard
- * of. Call it once, before the first resource.
+ * Fails a run whose program ends while some of its resources are still waiting to be registered. If
+ * one of the SDK's calls is answered with "unavailable", the SDK ends the program silently and with
+ * success. The engine would then report success for less than was declared, and delete existing
+ * resources that it has not heard of. Call it once, before the first resource.
  */
 export function refuseEarlyEnd(): void {
   // Under Pulumi's mocks, there is no engine, and no stack to watch.

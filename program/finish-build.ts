@@ -5,9 +5,10 @@ import { dirname, join } from "node:path";
 const withScripts = ["components", "provider", "commands"];
 
 /**
- * What the compiler leaves undone: adds the scripts to a build, makes the CLI executable, and removes what no source stands behind any more, since
- * the provider takes every folder that it finds for a kind. All other files stay as they are, because runs and labs work
- * from the build meanwhile.
+ * What the compiler leaves undone: adds the scripts to a build, makes the CLI executable, and
+ * removes what no source stands behind any more, since the provider takes every folder that it
+ * finds for a kind. All other files stay as they are, because runs and labs work from the build
+ * meanwhile.
  * @param project folder with the sources, and the build in `dist`
  */
 export function finishBuild(project: string): void {
@@ -27,7 +28,8 @@ export function finishBuild(project: string): void {
       mkdirSync(dirname(copy), { recursive: true });
       copyFileSync(join(project, folder, file), copy);
     }
-  // npx sets this mode only when it first links a checkout, and a later build into an empty folder would lose it.
+  // npx sets this mode only when it first links a checkout, and a later build into an empty folder
+  // would lose it.
   chmodSync(join(project, "dist/program/croft.js"), 0o755);
 }
 

@@ -5,7 +5,9 @@ import { renderDeclarations } from "../inventory/declarations";
 import { inventoryJsonSchema, renderJsonSchema } from "../inventory/json-schema";
 import { renderReference } from "../inventory/reference";
 
-/** `npm run docs`: writes what is derived from the schema to where people and editors look for it. */
+/**
+ * `npm run docs`: writes what is derived from the schema to where people and editors look for it.
+ */
 const schema = inventoryJsonSchema(layers);
 writeFileSync(join("stacks", "schema.json"), renderJsonSchema(schema));
 writeFileSync(join("docs", "inventory.md"), renderReference(schema));

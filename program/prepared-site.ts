@@ -8,7 +8,8 @@ import { type Examination, isMissingHostKey, siteWithoutHostKeys } from "../inve
 import type { Site } from "../inventory/site";
 
 /**
- * The site of a stack that has its host keys and its lock file. A new stack lacks both, and its secrets, and one preview names all three.
+ * The site of a stack that has its host keys and its lock file. A new stack lacks both, and its
+ * secrets, and one preview names all three.
  * @throws RunError
  */
 export function preparedSite(examination: Examination, secrets: Secrets): Site {

@@ -5,8 +5,9 @@ import { refuseEarlyEnd } from "./early-end";
 import { dropDebugMessages } from "./sdk-patches";
 
 /**
- * Keeps keys out of the engine's log, keeps the engine from deleting what an interrupted program has not declared, and keeps
- * releases from starting before `croft host replace` has brought back their data. Call it once, before the first resource.
+ * Keeps keys out of the engine's log, keeps the engine from deleting what an interrupted program
+ * has not declared, and keeps releases from starting before `croft host replace` has brought back
+ * their data. Call it once, before the first resource.
  * @throws RunError
  */
 export function applySafeguards(): void {

@@ -1,10 +1,13 @@
-/** Everything that Croft changes in Pulumi's SDK, or in how Node.js loads and runs it. This module must not load the SDK. */
+/**
+ * Everything that Croft changes in Pulumi's SDK, or in how Node.js loads and runs it. This module
+ * must not load the SDK.
+ */
 import Module, { createRequire } from "node:module";
 import { setFlagsFromString } from "node:v8";
 
 /**
- * The SDK sends the engine a debug message for every step of every resource, with outputs in plain text, including keys, and
- * the engine's event log keeps them.
+ * The SDK sends the engine a debug message for every step of every resource, with outputs in plain
+ * text, including keys, and the engine's event log keeps them.
  */
 export function dropDebugMessages(): void {
   const requireInSdk = createRequire(require.resolve("@pulumi/pulumi"));
@@ -18,8 +21,9 @@ interface Monitor {
 }
 
 /**
- * The SDK's last request says that everything is declared. The engine answers it only after its last deletion, and only if the run has
- * succeeded. It then waits for the program, whose exit code still counts. The SDK itself takes the engine's death for an answer too.
+ * The SDK's last request says that everything is declared. The engine answers it only after its
+ * last deletion, and only if the run has succeeded. It then waits for the program, whose exit code
+ * still counts. The SDK itself takes the engine's death for an answer too.
  * @see SignalAndWaitForShutdown in pkg/resource/deploy/source_eval.go of Pulumi
  */
 export function whenSucceeded(work: () => Promise<void>): void {
@@ -38,8 +42,8 @@ export function whenSucceeded(work: () => Promise<void>): void {
 }
 
 /**
- * Has V8 format stack traces itself. The SDK records a stack for each property of each resource, and would translate each through
- * source maps. An error then names lines of the build.
+ * Has V8 format stack traces itself. The SDK records a stack for each property of each resource,
+ * and would translate each through source maps. An error then names lines of the build.
  * @returns what undoes it
  * @see https://v8.dev/docs/stack-trace-api
  */
@@ -50,21 +54,23 @@ export function usePlainStacks(): () => void {
 }
 
 /**
- * For a process that runs no code but Croft's, before it loads the SDK. Everything also works without it. docs/benchmarks.md has what
- * each part saves.
+ * For a process that runs no code but Croft's, before it loads the SDK. Everything also works
+ * without it. docs/benchmarks.md has what each part saves.
  */
 export function speedUpProgram(): void {
   // The program ends before V8's optimising compiler has earned its cost.
   setFlagsFromString("--no-opt");
   const sdk = require.resolve("@pulumi/pulumi");
-  // The shim loads the compiler: the installed one, or, where a site has none, an old one that the SDK brings along.
+  // The shim loads the compiler: the installed one, or, where a site has none, an old one that the
+  // SDK brings along.
   for (const unused of ["./typescript-shim", "@npmcli/arborist"]) loadLate(unused, sdk);
   usePlainStacks();
 }
 
 /**
- * Delays loading a module until it is used. At every start, the SDK loads the TypeScript compiler and npm's dependency
- * solver, which it needs to serialise closures. A program without dynamic providers never uses them.
+ * Delays loading a module until it is used. At every start, the SDK loads the TypeScript compiler
+ * and npm's dependency solver, which it needs to serialise closures. A program without dynamic
+ * providers never uses them.
  *
  * @param name of the package, or relative path of a neighbouring module
  * @param from path of the module that requires it
@@ -81,7 +87,8 @@ export function loadLate(name: string, from: string): void {
     {},
     {
       get(_, property) {
-        // The SDK's import helper checks this for every module, and would copy all members of one that is not an ES module.
+        // The SDK's import helper checks this for every module, and would copy all members of one
+        // that is not an ES module.
         if (property === "__esModule") {
           return true;
         }

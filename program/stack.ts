@@ -22,9 +22,11 @@ import { preparedSite } from "./prepared-site";
 import { stateKeyFaults } from "./state-backup";
 
 /**
- * Reads all that the `Datacentre` of the current stack depends on: the configuration, the inventory, the lock file, the charts
- * and the build contexts. It also prints the warnings about the site as a whole.
- * @param ofProgram the values of `given` secrets that the program has, which win over the stack's configuration
+ * Reads all that the `Datacentre` of the current stack depends on: the configuration, the
+ * inventory, the lock file, the charts and the build contexts. It also prints the warnings about
+ * the site as a whole.
+ * @param ofProgram the values of `given` secrets that the program has, which win over the stack's
+ * configuration
  * @throws RunError with all faults at once
  */
 export function loadStack(
@@ -48,7 +50,8 @@ export function loadStack(
     ...stateKeyFaults(site),
     ...programSecretFaults(site, ofProgram),
   ];
-  // The program ends only when Node.js has nothing left to do, so the run waits for this. A unit test must not ask MaaS.
+  // The program ends only when Node.js has nothing left to do, so the run waits for this. A unit
+  // test must not ask MaaS.
   if (site.maas !== undefined && pulumi.runtime.getStackResource() !== undefined)
     void warnOfMaas(site, secrets);
   declaredSite = loaded.site;
@@ -88,7 +91,9 @@ function plain<T>(value: pulumi.Output<T>): Promise<T> {
   return new Promise((resolve) => void value.apply((known) => resolve(known as T)));
 }
 
-/** Adds what the project's build contexts and charts decide, so that no component has to read them. */
+/**
+ * Adds what the project's build contexts and charts decide, so that no component has to read them.
+ */
 export function withProjectFiles(
   declared: Site,
   sources: ArtifactSources,

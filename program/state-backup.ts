@@ -1,4 +1,7 @@
-/** Has the state and the project backed up when an update ends. commands/backup/after-run.ts does the work. */
+/**
+ * Has the state and the project backed up when an update ends. commands/backup/after-run.ts does
+ * the work.
+ */
 import { type ChildProcess, fork } from "node:child_process";
 import * as pulumi from "@pulumi/pulumi";
 import type { RunEnd, RunStart } from "../commands/backup/after-run";
@@ -11,7 +14,10 @@ import { savedState } from "../provider/stack-state";
 import { FAILED_AND_SAID_SO } from "./early-end";
 import { whenSucceeded } from "./sdk-patches";
 
-/** Whether the backup after a run could be verified. Pulumi keeps a passphrase to itself that was typed at its prompt. */
+/**
+ * Whether the backup after a run could be verified. Pulumi keeps a passphrase to itself that was
+ * typed at its prompt.
+ */
 export function stateKeyFaults({ backups }: Site): ComponentFault[] {
   const workspace = { project: projectFolder(process.cwd()), env: process.env };
   const isNeeded =
@@ -30,8 +36,9 @@ export function stateKeyFaults({ backups }: Site): ComponentFault[] {
 const configuredStateKey = () => new pulumi.Config("croft").get(stateKeySetting);
 
 /**
- * Call it once, when the site is declared. The engine kills the program of a failed run, so the backup needs a process of its own.
- * That shares the program's output, for which the language host waits five seconds after a failure. It then finishes unseen.
+ * Call it once, when the site is declared. The engine kills the program of a failed run, so the
+ * backup needs a process of its own. That shares the program's output, for which the language host
+ * waits five seconds after a failure. It then finishes unseen.
  */
 export function backUpAfterRun(site: Site): void {
   // Under Pulumi's mocks, there is no engine.

@@ -15,9 +15,9 @@ interface StackEntry {
 }
 
 /**
- * The current connection details of the hosts. A read happens before the Pulumi program runs and gets the access from the state,
- * whose address or host key may be outdated. So the inventory takes precedence; the state counts only for hosts that have
- * left it.
+ * The current connection details of the hosts. A read happens before the Pulumi program runs and
+ * gets the access from the state, whose address or host key may be outdated. So the inventory takes
+ * precedence; the state counts only for hosts that have left it.
  */
 export class AddressBook {
   private readonly stacks = new Map<string, Promise<StackEntry>>();
@@ -35,8 +35,9 @@ export class AddressBook {
   }
 
   /**
-   * Like `current`, for use before this run has changed anything. A host that was stopped and is now declared on counts
-   * as stopped while it does not answer, so that the run that switches it on can start.
+   * Like `current`, for use before this run has changed anything. A host that was stopped and is
+   * now declared on counts as stopped while it does not answer, so that the run that switches it on
+   * can start.
    * @param value from the state, or referring to hosts that were already read
    */
   async beforehand<T>(urn: string, value: T): Promise<T> {
@@ -84,7 +85,8 @@ export class AddressBook {
     try {
       // Imported only when needed: it takes 0.1 s, which a run without a read can save.
       const { loadSite } = await import("../inventory/load.js");
-      // Without the Pulumi program's full validation, a read could connect to an address that the Pulumi program is about to reject.
+      // Without the Pulumi program's full validation, a read could connect to an address that the
+      // Pulumi program is about to reject.
       const { layers } = await import("../components/layers.js");
       const overlay = this.overlay === undefined ? {} : { overlay: this.overlay };
       const inventory = inventoryOf(this.folder, stack);

@@ -1,4 +1,7 @@
-/** How a resource says what a step does. Previews group these descriptions, and the provider uses them for progress and errors. */
+/**
+ * How a resource says what a step does. Previews group these descriptions, and the provider uses
+ * them for progress and errors.
+ */
 import { nameIn } from "./urn";
 
 export type Operation = "create" | "update" | "delete";
@@ -33,7 +36,10 @@ export interface Description {
   readonly verb: string;
   /** "croft-dns.service" */
   readonly object: string;
-  /** Whether it destroys data, or lets somebody reach what they could not. It is then always shown. @default absent: neither */
+  /**
+   * Whether it destroys data, or lets somebody reach what they could not. It is then always shown.
+   * @default absent: neither
+   */
   readonly effect?: "destroys" | "exposes" | undefined;
   /** Clauses that say it more exactly, and are shown in its place. @default absent: none */
   readonly details?: readonly string[];
@@ -41,14 +47,20 @@ export interface Description {
   readonly isSubject?: boolean;
   /** It accompanies others, and is shown only if its subject has no other. @default false */
   readonly isMinor?: boolean;
-  /** The edited inputs would add nothing. Otherwise they follow the first description of an update. @default false */
+  /**
+   * The edited inputs would add nothing. Otherwise they follow the first description of an update.
+   * @default false
+   */
   readonly isComplete?: boolean;
 }
 
 /** @param urn of the resource, whose layer may describe it better than its type does */
 export type Describers = (urn: string) => Describer<Record<string, unknown>>;
 
-/** Every kind is one. A layer has others for the resources that it takes from plugins or from lower layers. */
+/**
+ * Every kind is one. A layer has others for the resources that it takes from plugins or from lower
+ * layers.
+ */
 export interface Describer<I> {
   /** Pure. The first description is of the step as a whole. */
   describe(change: Change<I>): Description | readonly Description[];
@@ -71,7 +83,8 @@ export interface EarlyStep extends Pick<Change<Record<string, unknown>>, "inputs
 }
 
 /**
- * The descriptions of a step. Only their subjects and effects are exact, which follow from the inputs alone.
+ * The descriptions of a step. Only their subjects and effects are exact, which follow from the
+ * inputs alone.
  * @param warn is told if there are none because of an error, which must not stop a run
  */
 export function describeEarly(

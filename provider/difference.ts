@@ -5,7 +5,10 @@ import type { OnChange, Properties } from "./kind";
 
 type OnChangeByInput = Readonly<Record<string, OnChange>>;
 
-/** The properties whose differences are shown. How a host is reached is never among them, at any depth. */
+/**
+ * The properties whose differences are shown. How a host is reached is never among them, at any
+ * depth.
+ */
 export function shownInputs(onChange: OnChangeByInput, properties: Properties): Properties {
   const shown = (effect: OnChange = "silent") => effect === "update" || effect === "replace";
   return Object.fromEntries(

@@ -22,14 +22,16 @@ interface Applied {
 }
 
 /**
- * Distinguishes drift from a changed declaration. A preview compares the live inputs with the declared ones; the inputs
- * that were last applied say which of the two has changed. The engine passes them to Read but not to Diff, so they are
- * remembered here, in the one process that serves a run.
+ * Distinguishes drift from a changed declaration. A preview compares the live inputs with the
+ * declared ones; the inputs that were last applied say which of the two has changed. The engine
+ * passes them to Read but not to Diff, so they are remembered here, in the one process that serves
+ * a run.
  *
- * A run that did not finish leaves in the state what the machine had then, drift included. So each resource has an output
- * with a digest of what was really applied. If the declaration matches it, every difference is drift. If neither the
- * declaration nor the state's inputs do, the difference is attributed to neither side. Storing the inputs themselves as an
- * output would show as another difference and store each secret twice.
+ * A run that did not finish leaves in the state what the machine had then, drift included. So each
+ * resource has an output with a digest of what was really applied. If the declaration matches it,
+ * every difference is drift. If neither the declaration nor the state's inputs do, the difference
+ * is attributed to neither side. Storing the inputs themselves as an output would show as another
+ * difference and store each secret twice.
  */
 export class DriftOrigins {
   private readonly read = new Map<string, Applied>();
@@ -37,8 +39,8 @@ export class DriftOrigins {
   private readonly reported = new Map<string, ReadonlySet<string>>();
 
   /**
-   * An input that a newer version of the kind has added is not in the state yet. It counts as applied with the machine's
-   * value, since nothing else is known.
+   * An input that a newer version of the kind has added is not in the state yet. It counts as
+   * applied with the machine's value, since nothing else is known.
    *
    * @param inputs in the state: those that were last applied, unless a run did not finish since
    * @param live as the machine has them; none if the object is gone
@@ -66,7 +68,8 @@ export class DriftOrigins {
   }
 
   /**
-   * Whether this declaration is the one that was last applied, so that every difference from it is drift.
+   * Whether this declaration is the one that was last applied, so that every difference from it is
+   * drift.
    * @returns false for a resource that was not read in this run: it is new
    */
   isApplied(urn: string, onChange: OnChangeByInput, declared: Properties): boolean {
@@ -74,8 +77,9 @@ export class DriftOrigins {
   }
 
   /**
-   * Whether the last read may have missed something that is declared and exists. It only looked for the state's inputs,
-   * and an unfinished run leaves there what the machine had then, for example a list without a package that was missing.
+   * Whether the last read may have missed something that is declared and exists. It only looked for
+   * the state's inputs, and an unfinished run leaves there what the machine had then, for example a
+   * list without a package that was missing.
    * @param diffs between the live inputs and the declared ones
    */
   mayHaveMissed(
@@ -96,9 +100,10 @@ export class DriftOrigins {
   }
 
   /**
-   * Says which of the differing paths have drifted and which were changed in the declaration. Includes no values, since
-   * the engine does not mask secrets in these messages. Gives each explanation once per read: the engine calls Diff right
-   * after the read, with the state's inputs, and again with the declared ones.
+   * Says which of the differing paths have drifted and which were changed in the declaration.
+   * Includes no values, since the engine does not mask secrets in these messages. Gives each
+   * explanation once per read: the engine calls Diff right after the read, with the state's inputs,
+   * and again with the declared ones.
    * @returns nothing for a resource that was not read in this run
    */
   explain(
@@ -112,9 +117,11 @@ export class DriftOrigins {
     if (applied === undefined) return [];
     const reported = this.reported.get(urn);
     this.reported.set(urn, reported ?? new Set());
-    // The first Diff is against the state's inputs, which after an unfinished run may never have been declared.
+    // The first Diff is against the state's inputs, which after an unfinished run may never have
+    // been declared.
     if (reported === undefined && !isFinished(applied, onChange)) return [];
-    // The Diff right after a read lacks inputs that are new in this version, which is no difference.
+    // The Diff right after a read lacks inputs that are new in this version, which is no
+    // difference.
     const relevant = paths.filter((path) => {
       const input = topLevel(path);
       return declared[input] !== undefined || !applied.added.has(input);
@@ -147,7 +154,10 @@ export class DriftOrigins {
   }
 }
 
-/** The paths that an explanation attributes to drift or to an unfinished run; none for any other message. */
+/**
+ * The paths that an explanation attributes to drift or to an unfinished run; none for any other
+ * message.
+ */
 export function driftedPaths(message: string): string[] {
   const cause = [originTexts.drift, originTexts.unfinished].find((text) =>
     message.startsWith(`${text}: `),
@@ -159,7 +169,10 @@ function isFinished({ digest, inputs }: Applied, onChange: OnChangeByInput): boo
   return digest === appliedDigest(onChange, inputs);
 }
 
-/** Identifies the inputs that were applied. Covers all inputs whose differences are shown, in any order of keys. */
+/**
+ * Identifies the inputs that were applied. Covers all inputs whose differences are shown, in any
+ * order of keys.
+ */
 export function appliedDigest(onChange: OnChangeByInput, inputs: Properties): string {
   const text = JSON.stringify(sorted(shownInputs(onChange, inputs)));
   return sha256(text).slice(0, 16);
@@ -176,7 +189,9 @@ function sorted(value: unknown): unknown {
   );
 }
 
-/** The same property, or one part of the other: an emptied list differs in each item that it had. */
+/**
+ * The same property, or one part of the other: an emptied list differs in each item that it had.
+ */
 export function related(left: string, right: string): boolean {
   return left === right || within(left, right) || within(right, left);
 }

@@ -33,8 +33,9 @@ interface Found {
 }
 
 /**
- * The engine reads and checks only the resources that a run includes. Check is the one request that also shows a changed `silent`
- * input. A preview makes no request for a deletion, so that is whatever has been read and is no longer declared.
+ * The engine reads and checks only the resources that a run includes. Check is the one request that
+ * also shows a changed `silent` input. A preview makes no request for a deletion, so that is
+ * whatever has been read and is no longer declared.
  */
 export function withEffectWarnings(
   handlers: ResourceHandlers,
@@ -91,7 +92,8 @@ function operationOf(
   const isOffline = (inputs["access"] as HostAccess | undefined)?.offline === true;
   if (isOffline || isDeepStrictEqual(olds, inputs)) return undefined;
   if (live === undefined) return "create";
-  // The engine leaves out the former inputs of a resource that `--replace` or a dependency replaces.
+  // The engine leaves out the former inputs of a resource that `--replace` or a dependency
+  // replaces.
   if (Object.keys(olds).length === 0) return "replace";
   const diffs = [...differences(onChange, live, inputs).values()];
   return diffs.some((diff) => diff.endsWith("replace")) ? "replace" : "update";

@@ -6,15 +6,17 @@ import type { Properties } from "./kind";
 import { OfflineError } from "./ssh/errors";
 
 /**
- * The parts of one object that several hosts hold, by host name: `{ node1: { access, ... }, node2: { access, ... } }`.
- * This makes an object that every host knows a single resource, and a difference still names the host.
+ * The parts of one object that several hosts hold, by host name:
+ * `{ node1: { access, ... }, node2: { access, ... } }`. This makes an object that every host knows
+ * a single resource, and a difference still names the host.
  */
 export type HostParts<Part> = Readonly<Record<string, OnHost<Part>>>;
 
 export type OnHost<Part> = Part & { readonly access: HostAccess };
 
 /**
- * Reads the parts from their hosts. Hosts without a part are left out; an offline host keeps its last known part.
+ * Reads the parts from their hosts. Hosts without a part are left out; an offline host keeps its
+ * last known part.
  * @param read reads one host; returns undefined if it has no part
  */
 export async function readParts<Part>(
@@ -33,7 +35,8 @@ export async function readParts<Part>(
 
 /**
  * Does the same on all parts in parallel, and continues if one fails.
- * @throws OfflineError if nothing failed except on hosts that are declared offline; else an Error with all other failures
+ * @throws OfflineError if nothing failed except on hosts that are declared offline; else an Error
+ * with all other failures
  */
 export async function onEachPart<Part>(
   parts: HostParts<Part>,
@@ -59,7 +62,8 @@ export async function onEachPart<Part>(
 }
 
 /**
- * The declared parts that differ from the live ones. All of them if none differs: a failed step is being repeated.
+ * The declared parts that differ from the live ones. All of them if none differs: a failed step is
+ * being repeated.
  * @param live as read from the hosts
  */
 export function differing<Part>(live: HostParts<Part>, declared: HostParts<Part>): HostParts<Part> {
@@ -70,8 +74,8 @@ export function differing<Part>(live: HostParts<Part>, declared: HostParts<Part>
 }
 
 /**
- * The new inputs, but with the last known part for every offline host, since nothing can be changed there. Its new part
- * shows as a difference once the host is back.
+ * The new inputs, but with the last known part for every offline host, since nothing can be changed
+ * there. Its new part shows as a difference once the host is back.
  */
 export function withoutOffline(olds: Properties, news: Properties): Properties {
   return Object.fromEntries(

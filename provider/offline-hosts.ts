@@ -8,8 +8,8 @@ export class OfflineHosts {
   private readonly warned = new Set<string>();
 
   /**
-   * The differences that a run can apply. An offline host cannot be changed, so its differences appear once it is back; a
-   * stopped host can only be switched on or off.
+   * The differences that a run can apply. An offline host cannot be changed, so its differences
+   * appear once it is back; a stopped host can only be switched on or off.
    * @param standing the input that says whether the host is on, if there is one
    */
   possible(
@@ -24,7 +24,10 @@ export class OfflineHosts {
     );
   }
 
-  /** Whether a new resource only enters the state for now. The first read of its host then finds it missing. */
+  /**
+   * Whether a new resource only enters the state for now. The first read of its host then finds it
+   * missing.
+   */
   defers(inputs: Properties, call: OperationCall): boolean {
     const access = accessIn(inputs);
     if (access?.offline !== true || inputs["deferrable"] !== true) return false;
@@ -33,7 +36,8 @@ export class OfflineHosts {
   }
 
   /**
-   * Refuses work on an offline host already in the preview, which must not promise what the run cannot do.
+   * Refuses work on an offline host already in the preview, which must not promise what the run
+   * cannot do.
    * @param sentence describes the work
    * @throws Error if the host is offline
    */
@@ -60,7 +64,10 @@ export class OfflineHosts {
     this.once(hosts, call, `${why}, so not read; showing the last known state`);
   }
 
-  /** For hosts that were declared offline and then removed from the inventory: what they hold stays there. */
+  /**
+   * For hosts that were declared offline and then removed from the inventory: what they hold stays
+   * there.
+   */
   forget(hosts: readonly string[], call: OperationCall): void {
     this.once(
       hosts,

@@ -12,7 +12,10 @@ import { trace } from "./trace";
 
 type Change = "create" | "update" | "delete";
 
-/** Runs the work of one request with a session on the hosts: applies timeouts, writes traces and explains failures. */
+/**
+ * Runs the work of one request with a session on the hosts: applies timeouts, writes traces and
+ * explains failures.
+ */
 export class Operations {
   private readonly probes: Probes;
   private readonly outages: Outages;
@@ -52,7 +55,10 @@ export class Operations {
     return (this.ownership ??= new Ownership(stack, () => savedState(stack)));
   }
 
-  /** Waits briefly for a host that is still starting, as the step that follows would. @throws UsageError if one is another stack's */
+  /**
+   * Waits briefly for a host that is still starting, as the step that follows would.
+   * @throws UsageError if one is another stack's
+   */
   requireOwn(urn: string, accesses: readonly HostAccess[]): Promise<void> {
     return this.ownershipOf(urn).requireAll(
       { probe: (access, script) => this.probes.ask(access, script, true) },

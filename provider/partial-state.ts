@@ -4,8 +4,9 @@ import type { AnyKind } from "./kinds/registry";
 import type { HostSession } from "./ssh/host-session";
 
 /**
- * Runs a step and returns its outputs. If it fails half-way, the error carries what a read then finds: the engine records
- * the part that was created, shows the rest as a difference and can delete the part again.
+ * Runs a step and returns its outputs. If it fails half-way, the error carries what a read then
+ * finds: the engine records the part that was created, shows the rest as a difference and can
+ * delete the part again.
  */
 export async function keepingPart(
   kind: AnyKind,
@@ -38,7 +39,10 @@ export function withFormer({ entries }: AnyKind, olds: Properties, news: Propert
   return { ...news, [entries]: { ...(olds[entries] as object), ...(news[entries] as object) } };
 }
 
-/** Returns undefined if the read fails too: the first error is the one to show, and the next run adopts what it finds. */
+/**
+ * Returns undefined if the read fails too: the first error is the one to show, and the next run
+ * adopts what it finds.
+ */
 async function readPart(
   kind: AnyKind,
   session: HostSession,

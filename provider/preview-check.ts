@@ -11,14 +11,15 @@ export interface PreviewCheck {
   readonly refusals: readonly string[];
   readonly warnings: readonly string[];
   /**
-   * What a create will find on a site that was set up by hand or whose state was lost. Absent if nothing exists yet, and
-   * for an update, whose object has already been read.
+   * What a create will find on a site that was set up by hand or whose state was lost. Absent if
+   * nothing exists yet, and for an update, whose object has already been read.
    */
   readonly found?: string | undefined;
 }
 
 /**
- * Predicts what it can in one round trip. Nothing is predicted for a resource whose layer below does not exist yet.
+ * Predicts what it can in one round trip. Nothing is predicted for a resource whose layer below
+ * does not exist yet.
  * @throws the error of a host that could not be asked, since it cannot be converged either
  */
 export function checkStep(hosts: Reader, step: Step): Promise<PreviewCheck> {

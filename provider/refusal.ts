@@ -13,8 +13,8 @@ export interface Step {
 }
 
 /**
- * Why a step is impossible, one sentence each; empty if it is possible. While some inputs are unknown, the kind can
- * compare the others but cannot query a host.
+ * Why a step is impossible, one sentence each; empty if it is possible. While some inputs are
+ * unknown, the kind can compare the others but cannot query a host.
  */
 export async function refusalsOf(
   reader: Reader,

@@ -3,8 +3,9 @@ import type { AddressBook } from "./address-book";
 import type { Properties } from "./kind";
 
 /**
- * Refuses to give a machine another name in one run. The engine creates what the new name declares before it deletes what
- * the old one had. Both are on the same machine, which would lose its mesh, its firewall and its services.
+ * Refuses to give a machine another name in one run. The engine creates what the new name declares
+ * before it deletes what the old one had. Both are on the same machine, which would lose its mesh,
+ * its firewall and its services.
  */
 export class RenamedHosts {
   /** Each host in the state, by name, and what identifies its machine. */

@@ -4,8 +4,8 @@ import * as pulumi from "@pulumi/pulumi";
 export type InputsOf<I> = { readonly [K in keyof I]: pulumi.Input<I[K]> };
 
 /**
- * Base of the resource classes of this provider. `I` is the same interface the kind works on, so that the Pulumi program and
- * the provider cannot disagree about a name.
+ * Base of the resource classes of this provider. `I` is the same interface the kind works on, so
+ * that the Pulumi program and the provider cannot disagree about a name.
  */
 export abstract class KindResource<I extends object> extends pulumi.CustomResource {
   protected constructor(
@@ -15,7 +15,8 @@ export abstract class KindResource<I extends object> extends pulumi.CustomResour
     opts: pulumi.CustomResourceOptions = {},
     outputs: readonly string[] = [],
   ) {
-    // A property that is not among the inputs must be declared as undefined to become an output of the object.
+    // A property that is not among the inputs must be declared as undefined to become an output of
+    // the object.
     const declared = Object.fromEntries(outputs.map((output) => [output, undefined]));
     super(type, name, { ...declared, ...inputs } as pulumi.Inputs, opts);
   }
@@ -57,7 +58,8 @@ export function kindResource<I extends object, K extends keyof I>(
 }
 
 /**
- * For a `silent` input that repeats how hosts are reached, in a resource that each release has. Pulumi prints every input of a new
- * resource, and only a secret takes a single line. A command that reads the state without its secrets cannot use it.
+ * For a `silent` input that repeats how hosts are reached, in a resource that each release has.
+ * Pulumi prints every input of a new resource, and only a secret takes a single line. A command
+ * that reads the state without its secrets cannot use it.
  */
 export const collapsed = <T>(value: T) => pulumi.secret(value) as pulumi.Output<T>;

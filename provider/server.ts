@@ -8,9 +8,11 @@ import type { AnyKind } from "./kinds/registry";
 import { Operations } from "./operations";
 
 /**
- * The provider as the engine sees it: finds the kind of a resource and does what all kinds have in common. Check and Diff
- * run one at a time and contact no host, except for the hosts' owner, an inspection and a Diff after an unfinished run. Read returns live inputs, so that
- * drift is an ordinary difference; every answer asks the engine to read again before the next preview or update.
+ * The provider as the engine sees it: finds the kind of a resource and does what all kinds have in
+ * common. Check and Diff run one at a time and contact no host, except for the hosts' owner, an
+ * inspection and a Diff after an unfinished run. Read returns live inputs, so that drift is an
+ * ordinary difference; every answer asks the engine to read again before the next preview or
+ * update.
  */
 export function croftHandlers(
   kinds: ReadonlyMap<string, AnyKind>,

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 /**
- * Variables that a script begins with, in capitals, each with one value in all scripts. A list is separated by blanks.
- * Data are not constants: they are passed as `vars` of a Script.
+ * Variables that a script begins with, in capitals, each with one value in all scripts. A list is
+ * separated by blanks. Data are not constants: they are passed as `vars` of a Script.
  */
 type Constants = Readonly<Record<string, string | number | readonly string[]>>;
 
@@ -20,11 +20,13 @@ interface Definition {
 const GIVEN = ["$CROFT_WORK", "$HOME", "$IFS", "$NF", "$PATH", "$PPID", "$PWD"];
 
 /**
- * Scripts from a file of shell functions beside a module, and from those that it includes with `. ./PATH`.
+ * Scripts from a file of shell functions beside a module, and from those that it includes with
+ * `. ./PATH`.
  * @param folder the module's `__dirname`
- * @returns the text that runs a command, usually one function. It has only the functions and constants that the command
- * reaches by their names, so a large file makes no read longer.
- * @throws Error if a file has more than definitions, a name is defined twice, or a function or constant is missing
+ * @returns the text that runs a command, usually one function. It has only the functions and
+ * constants that the command reaches by their names, so a large file makes no read longer.
+ * @throws Error if a file has more than definitions, a name is defined twice, or a function or
+ * constant is missing
  */
 export function shellScripts(
   folder: string,
@@ -72,7 +74,9 @@ function assignments(constants: Constants): Definition[] {
   }));
 }
 
-/** By path. A library that is included more than once thus yields the same definitions each time. */
+/**
+ * By path. A library that is included more than once thus yields the same definitions each time.
+ */
 const parsed = new Map<string, ReadonlySet<Definition>>();
 
 /** A function of several lines, which ends with a bracket in the first column, or else one line. */

@@ -1,9 +1,14 @@
-/** The stack's state as Pulumi has saved it. The engine shows a provider and a program only one resource at a time. */
+/**
+ * The stack's state as Pulumi has saved it. The engine shows a provider and a program only one
+ * resource at a time.
+ */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { projectFolder } from "../inventory/project";
 
-/** A resource in Pulumi's state. Its secrets are encrypted, unless the state was exported with them. */
+/**
+ * A resource in Pulumi's state. Its secrets are encrypted, unless the state was exported with them.
+ */
 export interface StateResource {
   readonly urn: string;
   readonly type: string;
@@ -41,7 +46,10 @@ export function savedState(stack: string): Promise<StackState> {
   return states.get(stack)!;
 }
 
-/** A backend in a folder rewrites the attributes of the state in place, and an export at that moment fails with "EOF". */
+/**
+ * A backend in a folder rewrites the attributes of the state in place, and an export at that moment
+ * fails with "EOF".
+ */
 const ATTEMPTS = 5;
 
 /** What the engine has saved so far, with encrypted secrets. */

@@ -1,8 +1,8 @@
 import { appendFileSync } from "node:fs";
 
 /**
- * One line of the trace. `connect` and `trip` measure SSH, and `read` the CPU time that probes cost a host; `begin` and
- * `end` enclose one operation of a resource.
+ * One line of the trace. `connect` and `trip` measure SSH, and `read` the CPU time that probes cost
+ * a host; `begin` and `end` enclose one operation of a resource.
  */
 export type TraceEvent =
   | { readonly event: "read"; readonly host: string; readonly cpuSeconds: number }

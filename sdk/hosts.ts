@@ -44,11 +44,17 @@ export interface HostUnitArgs {
   readonly text?: pulumi.Input<string>;
   /** They are written first, and a change of one restarts the unit. @default none */
   readonly restartOn?: readonly HostFile[];
-  /** Whether it runs, and starts at boot. Write false for a service that a timer starts. @default true */
+  /**
+   * Whether it runs, and starts at boot. Write false for a service that a timer starts.
+   * @default true
+   */
   readonly running?: boolean;
 }
 
-/** A systemd unit on a host. It has no drop-ins, and is stopped and disabled when its resource is deleted. */
+/**
+ * A systemd unit on a host. It has no drop-ins, and is stopped and disabled when its resource is
+ * deleted.
+ */
 export class HostUnit extends pulumi.CustomResource {
   constructor(name: string, args: HostUnitArgs, opts?: pulumi.CustomResourceOptions) {
     const { host, unit, text = "", restartOn = [], running = true } = args;
@@ -81,7 +87,10 @@ export interface HostPackagesArgs {
   readonly packages: readonly string[];
 }
 
-/** Debian packages on a host, without recommended ones. They stay installed when their resource is deleted. */
+/**
+ * Debian packages on a host, without recommended ones. They stay installed when their resource is
+ * deleted.
+ */
 export class HostPackages extends pulumi.CustomResource {
   constructor(name: string, args: HostPackagesArgs, opts?: pulumi.CustomResourceOptions) {
     const { host, packages } = args;

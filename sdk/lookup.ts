@@ -7,8 +7,8 @@ import type { Connection } from "./types";
 const probes = /^(then|toJSON|_.*)$/;
 
 /**
- * A record that refuses unknown names. The compiler cannot know an inventory's names, and Pulumi would silently accept
- * `dependsOn: undefined`.
+ * A record that refuses unknown names. The compiler cannot know an inventory's names, and Pulumi
+ * would silently accept `dependsOn: undefined`.
  */
 export function byName<T>(
   noun: string,

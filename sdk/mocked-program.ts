@@ -1,4 +1,6 @@
-/** The process of `runProgram`, since Pulumi's mocks and a program's modules serve only one stack. */
+/**
+ * The process of `runProgram`, since Pulumi's mocks and a program's modules serve only one stack.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { inspect } from "node:util";

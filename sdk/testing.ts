@@ -11,7 +11,10 @@ export interface Declared {
   readonly resources: readonly DeclaredResource[];
   /** By name. */
   readonly releases: Readonly<Record<string, DeclaredRelease>>;
-  /** What is open to the internet, as in the stack's output, and the program's own Ingresses that are. */
+  /**
+   * What is open to the internet, as in the stack's output, and the program's own Ingresses that
+   * are.
+   */
   readonly exposure: Exposure;
 }
 
@@ -34,7 +37,10 @@ export interface DeclaredRelease {
 export interface DeclaredVolume {
   /** The name of its claim, or its `path`. */
   readonly name: string;
-  /** With "folder" it is in the backup of a host, with "none" it needs no backup, and with "uncovered" it has none. */
+  /**
+   * With "folder" it is in the backup of a host, with "none" it needs no backup, and with
+   * "uncovered" it has none.
+   */
   readonly backup: "paused" | "stopped" | "live" | "folder" | "none" | "uncovered";
 }
 
@@ -46,8 +52,9 @@ export interface DeclaredWebApp {
 }
 
 /**
- * Runs the project's program for a stack under Pulumi's mocks, in a process of its own. It contacts no host, and needs neither the
- * Pulumi CLI nor a passphrase: each secret of the stack has a made-up value.
+ * Runs the project's program for a stack under Pulumi's mocks, in a process of its own. It contacts
+ * no host, and needs neither the Pulumi CLI nor a passphrase: each secret of the stack has a
+ * made-up value.
  *
  * @example
  * const { exposure } = await runProgram("home");

@@ -1,12 +1,13 @@
-// Users' programs depend on everything here. `npm run docs` writes the declarations to types/, where each change shows.
+// Users' programs depend on everything here. `npm run docs` writes the declarations to types/,
+// where each change shows.
 import type { Provider } from "@pulumi/kubernetes/provider";
 import type { Input, Resource } from "@pulumi/pulumi";
 import type { DatacentreOutputs } from "../components/outputs";
 
 export interface DatacentreArgs {
   /**
-   * Values for the `given` secrets of releases, by "RELEASE.NAME". They win over the stack's configuration, and the releases wait
-   * for the resources that they come from.
+   * Values for the `given` secrets of releases, by "RELEASE.NAME". They win over the stack's
+   * configuration, and the releases wait for the resources that they come from.
    * @default none
    */
   readonly secrets?: Readonly<Record<string, Input<string>>>;
@@ -17,18 +18,21 @@ export interface Datacentre {
   /** The inventory. These are plain values, so they may decide which resources exist. */
   readonly site: Site;
   /**
-   * Each host by name, for `dependsOn` and as the `host` of a HostFile, a HostUnit or HostPackages. It is complete when the host has its packages and basic settings.
+   * Each host by name, for `dependsOn` and as the `host` of a HostFile, a HostUnit or HostPackages.
+   * It is complete when the host has its packages and basic settings.
    * @throws if the inventory has no host of that name
    */
   readonly hosts: Readonly<Record<string, Resource>>;
   /**
-   * Each release by name, for `dependsOn`. It is complete when its namespace exists and its pods are ready.
+   * Each release by name, for `dependsOn`. It is complete when its namespace exists and its pods
+   * are ready.
    * @throws if the inventory has no release of that name
    */
   readonly releases: Readonly<Record<string, Resource>>;
   readonly kubernetes: {
     /**
-     * The provider for objects in the site's cluster, with administrator's rights. It waits for the cluster's nodes.
+     * The provider for objects in the site's cluster, with administrator's rights. It waits for the
+     * cluster's nodes.
      * @throws if the site has no cluster
      */
     readonly provider: Provider;
@@ -36,7 +40,8 @@ export interface Datacentre {
   /** The stack's outputs. Export them at the top level: `export = { ...home.outputs }`. */
   readonly outputs: DatacentreOutputs;
   /**
-   * The `connection` to a host for the remote resources of `@pulumi/command`. It has no credential, so the SSH agent is used.
+   * The `connection` to a host for the remote resources of `@pulumi/command`. It has no credential,
+   * so the SSH agent is used.
    * @throws if the inventory has no such host, or if it is behind more than one jump host
    */
   connectionTo(host: string): Connection;

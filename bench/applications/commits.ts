@@ -42,7 +42,10 @@ ${"INSERT INTO numbers VALUES (1);\n".repeat(commitCount)}
 SELECT TIMESTAMPDIFF(MICROSECOND, @since, SYSDATE(6)) / 1e6;
 SQL`;
 
-/** Single-row commits of three MariaDB servers on one node, in turns. They are removed afterwards, with their data. */
+/**
+ * Single-row commits of three MariaDB servers on one node, in turns. They are removed afterwards,
+ * with their data.
+ */
 export async function measureCommits(
   site: LabSite,
   declare: (releases: object) => void,

@@ -23,7 +23,10 @@ const figuresOf = (changes: readonly Change[]): Figure[] => [
 /** Writes the lab's inventory with a `web` section and these releases. */
 type Declare = (releases: object) => void;
 
-/** `npm run bench -- applications [COUNT]`: one new application, then many, and the commits of a database. The lab must be up. */
+/**
+ * `npm run bench -- applications [COUNT]`: one new application, then many, and the commits of a
+ * database. The lab must be up.
+ */
 export async function applications(count = "30"): Promise<void> {
   if (!/^[1-9]\d?$/.test(count))
     throw new Error(`${count} is not a number of releases from 1 to 99`);

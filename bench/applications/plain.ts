@@ -1,4 +1,6 @@
-/** The benchmark's applications without Pulumi and Helm. Each has a namespace "bench" and a number. */
+/**
+ * The benchmark's applications without Pulumi and Helm. Each has a namespace "bench" and a number.
+ */
 import { releasedObjects, type Released } from "../../components/releases/live/manifest";
 import { eventually, type LabSite } from "../../test/lab/support/site";
 
@@ -10,7 +12,10 @@ async function output(site: LabSite, program: string, ...args: readonly string[]
   return stdout;
 }
 
-/** What Croft has created for these releases, as one list: namespaces, Helm's objects, ingress routes and certificates. */
+/**
+ * What Croft has created for these releases, as one list: namespaces, Helm's objects, ingress
+ * routes and certificates.
+ */
 export async function manifestsOf(site: LabSite, names: readonly string[]): Promise<string> {
   const items: object[] = [];
   for (const namespace of names) {
@@ -43,7 +48,10 @@ export async function applyPlainly(site: LabSite, file: string): Promise<void> {
   await output(site, "kubectl", ...wait, "deployments", "-A", "-l", "croft.internal/bench");
 }
 
-/** Removing a release keeps its namespace and its data, and the next measurement must create both again. */
+/**
+ * Removing a release keeps its namespace and its data, and the next measurement must create both
+ * again.
+ */
 export async function removeLeftovers(site: LabSite): Promise<void> {
   const ours = async (kind: string, field: string) =>
     (await output(site, "kubectl", "get", kind, "-o", `jsonpath={.items[*].${field}}`))

@@ -15,7 +15,10 @@ import { ansible, croft, ensurePythonTools, pyinfra, type Tool } from "./tools";
 const HOSTS = 3;
 const ROUNDS = 3;
 
-/** `npm run bench -- compare [--stack STACK]`: Croft, Ansible and pyinfra side by side on a stack's lab hosts. */
+/**
+ * `npm run bench -- compare [--stack STACK]`: Croft, Ansible and pyinfra side by side on a stack's
+ * lab hosts.
+ */
 export async function compare(stack: string): Promise<void> {
   const paths = stackPaths(projectRoot(), stack);
   const site = loadSite(layers, { inventory: `stacks/${stack}.yaml`, overlay: paths.overlay });

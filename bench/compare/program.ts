@@ -6,7 +6,10 @@ import { Packages } from "../../provider/kinds/packages/resource";
 import { Service } from "../../provider/kinds/service/resource";
 import type { ManagedHost } from "./state";
 
-/** The Pulumi program of the comparison. A host's files are one resource, and each file is a field of the diff. */
+/**
+ * The Pulumi program of the comparison. A host's files are one resource, and each file is a field
+ * of the diff.
+ */
 const hosts = JSON.parse(
   readFileSync(process.env["CROFT_BENCH_STATE"] ?? "", "utf8"),
 ) as ManagedHost[];

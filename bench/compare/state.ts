@@ -20,11 +20,16 @@ export interface ManagedHost {
 export const FOLDER = "/srv/croft-bench";
 
 const files = 100;
-/** Already installed on the hosts, so that no tool needs a package mirror to find that there is nothing to do. */
+/**
+ * Already installed on the hosts, so that no tool needs a package mirror to find that there is
+ * nothing to do.
+ */
 const packages = ["dbus", "iproute2", "openssh-server", "python3", "python3-apt", "systemd"];
 const services = ["ssh.service"];
 
-/** The state of one host: files of up to 400 bytes, each different from every other on every host. */
+/**
+ * The state of one host: files of up to 400 bytes, each different from every other on every host.
+ */
 export function managedHost(access: HostAccess): ManagedHost {
   return {
     access,

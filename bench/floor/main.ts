@@ -18,8 +18,9 @@ const RUNS = 5;
 const OWN = 2;
 
 /**
- * `npm run bench -- preview`: previews of the unchanged lab, in turns with those of a stack of the same size whose provider
- * answers at once. What the engine itself needs depends on the machine and its load, and the ratio hardly does.
+ * `npm run bench -- preview`: previews of the unchanged lab, in turns with those of a stack of the
+ * same size whose provider answers at once. What the engine itself needs depends on the machine and
+ * its load, and the ratio hardly does.
  */
 export async function preview(stack = "lab"): Promise<void> {
   const site = await LabSite.open(stack);

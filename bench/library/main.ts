@@ -24,7 +24,10 @@ const restart = `set -e; ${kubectl} scale deployment --all --replicas=0
   ${kubectl} wait --for=delete pod --all --timeout=300s
   ${kubectl} scale deployment --all --replicas=1`;
 
-/** `npm run bench -- library [node|cephfs] [FILES...]`: backups of a database beside a growing library, on a node of its own. */
+/**
+ * `npm run bench -- library [node|cephfs] [FILES...]`: backups of a database beside a growing
+ * library, on a node of its own.
+ */
 export async function library(args: readonly string[]): Promise<void> {
   for (const part of planParts(args)) {
     try {

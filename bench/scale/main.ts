@@ -46,7 +46,8 @@ async function measure(
   });
   await project.init();
   say(`${count} hosts: first up`);
-  // Each file needs a shell. With more of them at a time, the machine would mostly be busy starting shells.
+  // Each file needs a shell. With more of them at a time, the machine would mostly be busy starting
+  // shells.
   const first = await project.up({ PULUMI_SKIP_CHECKPOINTS: "true", PULUMI_PARALLEL: "32" });
   const previews: Record<"wall" | "cpu" | "peakMiB", number>[] = [];
   // The first preview fills the simulator's cache.

@@ -10,7 +10,10 @@ import { File } from "../../provider/kinds/file/resource";
 /** Together with the component around them, as many resources as a host without a role has. */
 const FILES = 10;
 
-/** The Pulumi program of the scale benchmark: a real inventory, but every host has nothing but files. */
+/**
+ * The Pulumi program of the scale benchmark: a real inventory, but every host has nothing but
+ * files.
+ */
 class SimulatedHost extends pulumi.ComponentResource {
   constructor(host: Host, folder: string) {
     super("croft:bench:SimulatedHost", host.name);

@@ -14,11 +14,12 @@ const shells = new Slots(4);
 const CHANGING = /^\S+ (new|again)\n/;
 
 /**
- * Simulated hosts: SSH servers in this process, each with its own loopback address. They speak real SSH and run every
- * script in a real shell on this machine. Each host's declarations name files in its own folder.
+ * Simulated hosts: SSH servers in this process, each with its own loopback address. They speak real
+ * SSH and run every script in a real shell on this machine. Each host's declarations name files in
+ * its own folder.
  *
- * A read that was answered before is answered from a cache until something changes. Otherwise two hundred shells would
- * dominate the measurement, while on a real site each runs on its own host.
+ * A read that was answered before is answered from a cache until something changes. Otherwise two
+ * hundred shells would dominate the measurement, while on a real site each runs on its own host.
  */
 export class Simulator {
   private readonly servers: Server[] = [];
@@ -38,7 +39,8 @@ export class Simulator {
     while (this.servers.length < count) {
       const index = this.servers.length;
       const answers = new Map<string, Buffer>();
-      // Each host has its own key: Croft refuses two hosts with the same one, since one of them might be a clone.
+      // Each host has its own key: Croft refuses two hosts with the same one, since one of them
+      // might be a clone.
       const key = join(this.folder, `host${index}`);
       const hostKey = makeKey(key);
       const server = new Server({ hostKeys: [readFileSync(key)] }, (client) =>
@@ -84,15 +86,19 @@ function addressOf(index: number): string {
   return `127.1.${Math.floor(index / 250)}.${(index % 250) + 1}`;
 }
 
-/** Creates a key pair with OpenSSH, since ssh2 cannot read back some of those that it generates. @returns its public line */
+/**
+ * Creates a key pair with OpenSSH, since ssh2 cannot read back some of those that it generates.
+ * @returns its public line
+ */
 function makeKey(path: string): string {
   execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "bench", "-f", path]);
   return readFileSync(`${path}.pub`, "utf8").split(" ").slice(0, 2).join(" ");
 }
 
 /**
- * One exchange. The input consists of the wrapper script whose length the command names, a line with an id (only for
- * changes), a line with the lengths of script and data, the script, the data, and a line that ends the work.
+ * One exchange. The input consists of the wrapper script whose length the command names, a line
+ * with an id (only for changes), a line with the lengths of script and data, the script, the data,
+ * and a line that ends the work.
  */
 function converse(channel: ServerChannel, command: string, answers: Map<string, Buffer>): void {
   const wrapperLength = Number(/head -c (\d+)/.exec(command)?.[1]);

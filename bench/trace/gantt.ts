@@ -7,8 +7,9 @@ const TOP = 34;
 const TICKS = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600];
 
 /**
- * Renders a run as an SVG chart with one row per step: a thin line while the step was ready but had to wait for its turn, a
- * bar while it ran. The critical path is red. A row's tooltip says what the step waited for.
+ * Renders a run as an SVG chart with one row per step: a thin line while the step was ready but had
+ * to wait for its turn, a bar while it ran. The critical path is red. A row's tooltip says what the
+ * step waited for.
  */
 export function renderGantt(
   title: string,

@@ -7,7 +7,10 @@ import { LabSite } from "../../test/lab/support/site";
 import { label, renderGantt } from "./gantt";
 import { criticalPath, spansOf, type Records } from "./spans";
 
-/** `npm run trace -- [--stack STACK]`: applies a lab's stack and draws which resources waited for which. */
+/**
+ * `npm run trace -- [--stack STACK]`: applies a lab's stack and draws which resources waited for
+ * which.
+ */
 async function main(args: readonly string[]): Promise<void> {
   const { command, stack, positionals } = parseCommandLine(args, "trace");
   if (command !== "trace" || positionals.length > 0)

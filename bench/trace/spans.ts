@@ -83,8 +83,9 @@ export function spansOf(records: Records): Span[] {
 }
 
 /**
- * The chain of steps that determined how long the run took, first step first. It is found backwards: from the step that
- * ended last to the one of its dependencies that ended last, and so on.
+ * The chain of steps that determined how long the run took, first step first. It is found
+ * backwards: from the step that ended last to the one of its dependencies that ended last, and so
+ * on.
  */
 export function criticalPath(spans: readonly Span[]): Span[] {
   const byUrn = new Map(spans.map((span) => [span.urn, span]));
@@ -104,7 +105,10 @@ export function last(spans: readonly Span[]): Span | undefined {
   );
 }
 
-/** The stack itself does no work. It ends after all its resources and would hide those on the critical path. */
+/**
+ * The stack itself does no work. It ends after all its resources and would hide those on the
+ * critical path.
+ */
 function isChange({ op, urn }: StepMetadata): boolean {
   return OPERATIONS.has(op) && !urn.includes("::pulumi:pulumi:Stack::");
 }

@@ -1,6 +1,7 @@
 /**
- * The process that the Pulumi program starts with each update. When the run has ended, it backs up the state and the project, and
- * records the run on the hosts. If the program dies without a word, the run has failed.
+ * The process that the Pulumi program starts with each update. When the run has ended, it backs up
+ * the state and the project, and records the run on the hosts. If the program dies without a word,
+ * the run has failed.
  */
 import { once } from "node:events";
 import { connect } from "node:net";

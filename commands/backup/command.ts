@@ -92,7 +92,8 @@ export const backupCommand: Command<BackupArgs> = {
 const text = shellScripts(__dirname, "hosts.sh", backupConstants)("back_up_host");
 
 /**
- * Runs each host's nightly backup now, in turn, since the backup of a release uses the repositories of several.
+ * Runs each host's nightly backup now, in turn, since the backup of a release uses the repositories
+ * of several.
  * @returns whether all have succeeded
  */
 async function backUpHosts({ site, session, say }: SiteContext): Promise<boolean> {

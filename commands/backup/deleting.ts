@@ -13,8 +13,8 @@ import type { SiteContext } from "../site";
 const script = shellScripts(__dirname, "prune.sh", backupConstants);
 
 /**
- * The repositories that present hosts write to. That of the releases is last: its list waits for a running backup, whose parts in
- * the lists before would otherwise seem unused.
+ * The repositories that present hosts write to. That of the releases is last: its list waits for a
+ * running backup, whose parts in the lists before would otherwise seem unused.
  */
 export function writtenRepositories(site: Site): Reader[] {
   const { by, borrowed } = planReleaseBackups(site) ?? {};

@@ -25,7 +25,10 @@ const settings = [
 const generated = /(^|\/)(node_modules|\.git|\.state|\.lab)(\/|$)/;
 const code = /\.[cm]?[jt]s$/;
 
-/** Something that the project needs, and that is saved either whole or not at all. Paths are absolute. */
+/**
+ * Something that the project needs, and that is saved either whole or not at all. Paths are
+ * absolute.
+ */
 interface Item {
   readonly path: string;
   readonly entries: readonly string[];
@@ -56,7 +59,8 @@ export function findProjectFiles(project: string, stack: string, site: Site): Pr
       const path = at(source.slice("file:".length));
       return name === "croft" && isFile(path) ? { path, entries: [path] } : whole(path);
     });
-  // Without it, a recovered project would start the releases of a new host before their data are back.
+  // Without it, a recovered project would start the releases of a new host before their data are
+  // back.
   const journal = unfinishedReplacement(project, stack) ? [replacementFile(stack)] : [];
   const items = [
     ...[...settings, ...journal, site.artifacts.lock]
@@ -150,8 +154,8 @@ function contextOf(build: Build, project: string): Item {
 }
 
 /**
- * The Pulumi program with its test, the inventory's includes, and the modules and files of the project that a string in such code names.
- * In a clone of Croft, the program is not the user's.
+ * The Pulumi program with its test, the inventory's includes, and the modules and files of the
+ * project that a string in such code names. In a clone of Croft, the program is not the user's.
  */
 function ownFiles(project: string, stack: string): string[] {
   const program =

@@ -1,4 +1,7 @@
-/** Which archives `backup prune` deletes. components/data/lifecycle/croft_lifecycle/archives.py describes their names. */
+/**
+ * Which archives `backup prune` deletes. components/data/lifecycle/croft_lifecycle/archives.py
+ * describes their names.
+ */
 import { findMark, parseComment } from "../../components/data/backups/live/archive-comment";
 import { isOfHost, releaseSeries } from "../../components/data/backups/live/places";
 
@@ -43,7 +46,10 @@ const seriesIn = (archives: readonly SurveyedArchive[]) => [
   ...new Set(archives.flatMap(({ name }) => seriesOf(name) ?? [])),
 ];
 
-/** Borg's pattern for each series, as at night. None matches `@kept`, a rollback's backup or the state. */
+/**
+ * Borg's pattern for each series, as at night. None matches `@kept`, a rollback's backup or the
+ * state.
+ */
 export const patternsOf = (archives: readonly SurveyedArchive[]): string[] =>
   seriesIn(archives).map((series) => (series === "host" ? "{hostname}-*" : `${series}@*Z`));
 

@@ -1,4 +1,7 @@
-/** How a command learns what became of the backup at the end of its `pulumi up`. The backup then does not fail that run. */
+/**
+ * How a command learns what became of the backup at the end of its `pulumi up`. The backup then
+ * does not fail that run.
+ */
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { createServer } from "node:net";
@@ -7,7 +10,10 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { CommandContext } from "../run";
 
-/** Names the socket for the report. A file would not show that the backup of a failed run is still under way. */
+/**
+ * Names the socket for the report. A file would not show that the backup of a failed run is still
+ * under way.
+ */
 export const reportVariable = "CROFT_BACKUP_REPORT";
 
 export interface Report {
@@ -17,7 +23,10 @@ export interface Report {
   readonly lines: readonly string[];
 }
 
-/** @param update runs Pulumi with the context that it is given @returns its result, and the report of its last run */
+/**
+ * @param update runs Pulumi with the context that it is given
+ * @returns its result, and the report of its last run
+ */
 export async function withReport<Result>(
   context: CommandContext,
   update: (context: CommandContext) => Promise<Result>,

@@ -36,7 +36,10 @@ export async function acceptSizes(context: SiteContext): Promise<boolean> {
   return true;
 }
 
-/** Deletes the archives that mark the backups of releases as shrunk. @returns "release NAME" for each */
+/**
+ * Deletes the archives that mark the backups of releases as shrunk.
+ * @returns "release NAME" for each
+ */
 async function removeMarks(context: SiteContext): Promise<string[]> {
   const leader = planReleaseBackups(context.site)?.by.host;
   const releases = [];

@@ -18,14 +18,19 @@ import { findProjectFiles, packProject } from "./project";
 /** The files of a stack that exist only on the workstation. */
 export interface StackProject {
   readonly name: string;
-  /** Contents of Pulumi.STACK.yaml. It holds the salt, which is needed with the passphrase to decrypt the secrets. */
+  /**
+   * Contents of Pulumi.STACK.yaml. It holds the salt, which is needed with the passphrase to
+   * decrypt the secrets.
+   */
   readonly settings: string;
   readonly inventory: string;
   /** A tar archive of the other files that it needs. */
   readonly project: Buffer;
   /** The workstation's public SSH keys, which `recover` offers to remove from the hosts. */
   readonly keys: readonly string[];
-  /** Authenticates the backup, and is no part of it. @default absent: the backup cannot be verified */
+  /**
+   * Authenticates the backup, and is no part of it. @default absent: the backup cannot be verified
+   */
   readonly signer?: Signer | undefined;
 }
 
@@ -52,7 +57,9 @@ export async function readProject(
   };
 }
 
-/** For a backup outside a run. @throws Error with Pulumi's error message if there is no such stack */
+/**
+ * For a backup outside a run. @throws Error with Pulumi's error message if there is no such stack
+ */
 export async function readStack(name: string, context: Workspace & SiteContext): Promise<Stack> {
   const project = await readProject(name, context);
   const state = await exportState(name, context);

@@ -11,7 +11,10 @@ import type { Stack } from "./stack";
 
 const KEEP = archiveScript("keep_state");
 
-/** Of the run that has left a state. One has diverged if it began with a state that was older than the site. */
+/**
+ * Of the run that has left a state. One has diverged if it began with a state that was older than
+ * the site.
+ */
 export type Outcome = "succeeded" | "failed" | "diverged";
 
 /** Whether a run has set up the repository that takes the state. */

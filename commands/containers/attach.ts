@@ -4,7 +4,9 @@ import type { HostAccess } from "../../provider/access";
 import { STREAM_BEGINS, streamCommand } from "../../provider/ssh/boot";
 import type { Pool } from "../../provider/ssh/pool";
 
-/** A terminal changes bytes and merges the two outputs, so there is none if anything is redirected. */
+/**
+ * A terminal changes bytes and merges the two outputs, so there is none if anything is redirected.
+ */
 export const hasTerminal = () =>
   process.stdin.isTTY && process.stdout.isTTY && process.stderr.isTTY;
 

@@ -19,7 +19,9 @@ const call = (name: string, args: readonly string[]) =>
 export interface ClusterShell {
   /** Those of the releases. */
   containers(): Promise<Container[]>;
-  /** Working sets in bytes, by "NAMESPACE/POD/CONTAINER". A node that does not answer is left out. */
+  /**
+   * Working sets in bytes, by "NAMESPACE/POD/CONTAINER". A node that does not answer is left out.
+   */
   memory(nodes: readonly string[]): Promise<Map<string, number | undefined>>;
   /** With this process's standard streams. @returns its exit code */
   kubectl(args: readonly string[]): Promise<number>;

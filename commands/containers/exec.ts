@@ -12,7 +12,10 @@ interface KubectlArgs {
   readonly passed: readonly string[];
 }
 
-/** Croft's own arguments end at `--`, or before the first word that it has no use for. @param words how many it takes */
+/**
+ * Croft's own arguments end at `--`, or before the first word that it has no use for.
+ * @param words how many it takes
+ */
 function split(line: readonly string[], words: number) {
   const isWord = (arg: string, at: number) => !arg.startsWith("-") && line[at - 1] !== "--stack";
   const at = line.findIndex(
@@ -41,7 +44,8 @@ File names and forwarded ports are those of that host, so pass a file like this:
 
 /**
  * A running instance of a container, and a ready one if there is any.
- * @param target "RELEASE/CONTAINER", or a release for its only container or the one with its name @throws UsageError
+ * @param target "RELEASE/CONTAINER", or a release for its only container or the one with its name
+ * @throws UsageError
  */
 export function chooseContainer(target: string, all: readonly Container[]): Container {
   const [release] = target.split("/");

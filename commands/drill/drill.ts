@@ -71,7 +71,8 @@ export async function drill(
     throw new UsageError(
       `${missing}, and a drill builds nothing; build it first with \`${buildOnly(name, args.stack)}\`, which leaves ${name} alone`,
     );
-  // It stops nothing, but a backup renames and prunes archives, and a second drill would remove the copy.
+  // It stops nothing, but a backup renames and prunes archives, and a second drill would remove the
+  // copy.
   return withLease({ name: "drill", stack: args.stack }, release, context, (_, leasedContext) =>
     drillBackup(args, release, sources, leasedContext),
   );
@@ -166,7 +167,10 @@ async function drillBackup(
   return failure === undefined;
 }
 
-/** What the copy takes from the installed release, so that a drill needs no passphrase. @throws UsageError */
+/**
+ * What the copy takes from the installed release, so that a drill needs no passphrase.
+ * @throws UsageError
+ */
 async function readOriginal(
   cluster: SshApi,
   release: Release,

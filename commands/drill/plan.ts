@@ -10,7 +10,10 @@ import type { Site } from "../../inventory/site";
 /** The namespace of a release's copy, and the name of the folder with its data. */
 export const scratchNamespace = (release: string) => `drill--${release}`;
 
-/** Capabilities that act only inside a container: those that it has by default, and three that databases ask for. */
+/**
+ * Capabilities that act only inside a container: those that it has by default, and three that
+ * databases ask for.
+ */
 const harmless =
   `AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT
   IPC_LOCK SYS_NICE SYS_RESOURCE`.split(/\s+/);
@@ -47,7 +50,10 @@ export function refusalOf(release: Release): string | undefined {
     : `${cannot}: ${reasons.join(", and ")}, with which its copy could act on the node or remove its firewall. ${instead}`;
 }
 
-/** Whether a folder of a host is likely to have sockets or devices, which work on a read-only mount too. */
+/**
+ * Whether a folder of a host is likely to have sockets or devices, which work on a read-only mount
+ * too.
+ */
 function leadsOutside(path: string): boolean {
   const places = ["/dev", "/proc", "/run", "/sys", "/tmp", "/var/run", "/var/lib/kubelet"];
   return (
@@ -69,7 +75,8 @@ export interface CopyPlan {
 
 /**
  * For a release without a refusal.
- * @param folders where the pods find the restored data, by the name of each claim that the backup has
+ * @param folders where the pods find the restored data, by the name of each claim that the backup
+ * has
  */
 export function planCopy(
   site: Site,

@@ -33,8 +33,9 @@ export interface Copy {
 }
 
 /**
- * What charts/programs would make of the values, but with bare pods, which keep their addresses, and with headless Services, so
- * that these addresses are all that a pod needs to reach. Neither workstations nor hosts have Helm.
+ * What charts/programs would make of the values, but with bare pods, which keep their addresses,
+ * and with headless Services, so that these addresses are all that a pod needs to reach. Neither
+ * workstations nor hosts have Helm.
  */
 export function renderCopy(copy: Copy): object[] {
   const { release, namespace, values, secrets, logins } = copy;

@@ -21,13 +21,22 @@ const displays = { none: quietPulumi, steps: briefPulumi, full: attachedPulumi }
 export interface Run {
   readonly stack: string;
   readonly scope: Scope;
-  /** A line for each step, or Pulumi's own output. @default "steps"; with targets "none", since it is a part of another command */
+  /**
+   * A line for each step, or Pulumi's own output.
+   * @default "steps"; with targets "none", since it is a part of another command
+   */
   readonly display?: keyof typeof displays;
-  /** Whether only Helm releases can have edits. They fail by themselves in a run without the API. @default false */
+  /**
+   * Whether only Helm releases can have edits. They fail by themselves in a run without the API.
+   * @default false
+   */
   readonly isOnlyHelm?: boolean;
   /** Further options of Pulumi. @default none */
   readonly options?: readonly string[];
-  /** Pulumi's own preview and question, or a function that replaces them. @default absent: the user has agreed already */
+  /**
+   * Pulumi's own preview and question, or a function that replaces them.
+   * @default absent: the user has agreed already
+   */
   readonly confirmation?: "pulumi" | (() => Promise<boolean>);
 }
 
@@ -44,10 +53,15 @@ type Result = Omit<Outcome, "isBackedUp"> & { readonly isCancelled?: boolean };
 
 /** As a local backend and Pulumi Cloud say it. */
 const locked = /the stack is currently locked|Another update is currently in progress/;
-/** A `pulumi up` that has just freed a release's Lease, or that has met this command's, ends soon. */
+/**
+ * A `pulumi up` that has just freed a release's Lease, or that has met this command's, ends soon.
+ */
 const lockedSeconds = 60;
 
-/** Runs `pulumi up`, and once more if that has brought back the Kubernetes API. Each run backs up the state and the project. */
+/**
+ * Runs `pulumi up`, and once more if that has brought back the Kubernetes API. Each run backs up
+ * the state and the project.
+ */
 export async function converge(run: Run, context: CommandContext): Promise<Outcome> {
   const apply = run.scope === "hosts" || run.isOnlyHelm ? update : updateWithApi;
   const [{ succeeded, output }, { isBackedUp, lines }] = await withReport(context, (reporting) =>
@@ -58,7 +72,8 @@ export async function converge(run: Run, context: CommandContext): Promise<Outco
 }
 
 /**
- * A preview ignores the lock of a stack, so this runs an update of nothing before a release is stopped.
+ * A preview ignores the lock of a stack, so this runs an update of nothing before a release is
+ * stopped.
  * @throws UsageError
  */
 export async function requireUnlocked(stack: string, context: CommandContext): Promise<void> {
@@ -70,7 +85,10 @@ export async function requireUnlocked(stack: string, context: CommandContext): P
     throw new UsageError(`${output}\nNothing was stopped, since \`pulumi up\` would fail.`);
 }
 
-/** It waits for the stack's lock only if it has shown no preview, which the other run would make untrue. */
+/**
+ * It waits for the stack's lock only if it has shown no preview, which the other run would make
+ * untrue.
+ */
 async function update(
   {
     stack,
@@ -135,7 +153,9 @@ const backUp = onSite(
     context.site.backups === undefined || backUpState(await readStack(stack, context), context),
 );
 
-/** Backs up the state and the project outside a run, and reports a failure. @returns false after one */
+/**
+ * Backs up the state and the project outside a run, and reports a failure. @returns false after one
+ */
 export function saveState(stack: string, context: CommandContext): Promise<boolean> {
   return backUp({ stack }, context).catch(({ message }: Error) => {
     const again = command("backup", `state --stack ${stack}`);
@@ -147,8 +167,8 @@ export function saveState(stack: string, context: CommandContext): Promise<boole
 }
 
 /**
- * Why Pulumi's kubernetes plugin would skip its objects in a run that begins now. It tries the kubeconfig in the state once, and
- * reports a failure only as a warning.
+ * Why Pulumi's kubernetes plugin would skip its objects in a run that begins now. It tries the
+ * kubeconfig in the state once, and reports a failure only as a warning.
  * @returns undefined if the API answers, or if the state has no such provider
  */
 async function apiOutage(stack: string, workspace: Workspace): Promise<string | undefined> {
@@ -169,7 +189,8 @@ async function apiOutage(stack: string, workspace: Workspace): Promise<string | 
 const listedLock = /^\s*file:\/\/(.*?\.json)(?:\?\S*)?: created by (.*) \(pid (\d+)\) at /gm;
 
 /**
- * Removes the locks that a process of this user on this workstation has left behind. Of any other, nobody here can tell.
+ * Removes the locks that a process of this user on this workstation has left behind. Of any other,
+ * nobody here can tell.
  * @param message Pulumi's error
  * @returns whether there were any
  */

@@ -1,4 +1,6 @@
-/** The ways in which commands start Pulumi's engine. All pass on the Leases that the command has. */
+/**
+ * The ways in which commands start Pulumi's engine. All pass on the Leases that the command has.
+ */
 import { inheritedVariable } from "../../components/data/lifecycle/lease";
 import { heldLeases } from "../../components/data/lifecycle/operation";
 import {

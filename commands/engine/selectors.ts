@@ -1,8 +1,9 @@
 /** Pulumi's options that limit a run to some resources. */
 
 /**
- * A targeted run keeps an undeclared resource by writing it to the state before the first resource that depended on it. In parallel,
- * a second dependent can overtake it, and the state then fails Pulumi's integrity check.
+ * A targeted run keeps an undeclared resource by writing it to the state before the first resource
+ * that depended on it. In parallel, a second dependent can overtake it, and the state then fails
+ * Pulumi's integrity check.
  * @see getDependencySteps in pkg/resource/deploy/step_generator.go of Pulumi 3.259
  */
 const serially = "--parallel=1";
@@ -11,7 +12,10 @@ const serially = "--parallel=1";
 export const buildOnly = (release: string, stack: string) =>
   `npx croft up --stack ${stack} -- ${serially} --target '**:BuiltImages::releases-${release}'`;
 
-/** What a run concerns. `hosts` is all but the releases and the objects of Pulumi's kubernetes plugin, so it needs no cluster. */
+/**
+ * What a run concerns. `hosts` is all but the releases and the objects of Pulumi's kubernetes
+ * plugin, so it needs no cluster.
+ */
 export type Scope = "site" | "hosts" | Targets;
 
 export interface Targets {
@@ -38,13 +42,19 @@ export function selectorsOf(scope: Scope): string[] {
   return scope.isParallel ? targets : [serially, ...targets];
 }
 
-/** The URNs of the undeclared resources that depend on a target. Pulumi refuses to run unless they are targets too. */
+/**
+ * The URNs of the undeclared resources that depend on a target. Pulumi refuses to run unless they
+ * are targets too.
+ */
 export const untargetedDeletions = (output: string): string[] =>
   [...output.matchAll(/Resource '(.*?)' will be destroyed but was not specified/g)].map(
     ([, urn]) => urn!,
   );
 
-/** The URNs of the new resources that a target depends on. Pulumi refuses to run unless they are targets too. */
+/**
+ * The URNs of the new resources that a target depends on. Pulumi refuses to run unless they are
+ * targets too.
+ */
 export const untargetedCreations = (output: string): string[] =>
   [...output.matchAll(/depends on '(.*?)' which was (?:was )?not specified/g)].map(
     ([, urn]) => urn!,

@@ -21,7 +21,10 @@ export interface AbortArgs {
 /** A control plane that was disabled starts etcd and its API first. */
 const API_SECONDS = 300;
 
-/** Puts the former machines back to work, and starts the releases that the replacement has stopped. @throws UsageError */
+/**
+ * Puts the former machines back to work, and starts the releases that the replacement has stopped.
+ * @throws UsageError
+ */
 export async function abortReplacement(
   { stack }: AbortArgs,
   context: CommandContext & SiteContext,

@@ -18,7 +18,10 @@ export interface AddArgs {
   readonly yes: boolean;
 }
 
-/** Prepares a machine, writes it into the inventory, and runs `up`. @throws UsageError, InventoryError */
+/**
+ * Prepares a machine, writes it into the inventory, and runs `up`.
+ * @throws UsageError, InventoryError
+ */
 export async function addHost(
   { stack, machine, yes }: AddArgs,
   context: CommandContext,

@@ -81,7 +81,10 @@ export class SiteBackups implements Backups {
     return ofHost !== undefined && (await read(ofHost.by, "print_any_file", vars, context)) !== "";
   }
 
-  /** The newest backup of each release that the inventory does not have. Repositories that cannot be read are left out. */
+  /**
+   * The newest backup of each release that the inventory does not have. Repositories that cannot be
+   * read are left out.
+   */
   async ofRemovedReleases(): Promise<Map<string, StoredBackup>> {
     const { of, releases } = await releaseArchives(this.context, this.repositories);
     const declared = this.context.site.releases.map(({ name }) => name);

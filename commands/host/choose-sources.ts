@@ -1,4 +1,7 @@
-/** Decides what becomes of each folder, by what the machines have in it. It asks about every doubt, and changes nothing. */
+/**
+ * Decides what becomes of each folder, by what the machines have in it. It asks about every doubt,
+ * and changes nothing.
+ */
 import { planCopy } from "../../components/data/backups/plan-copy";
 import { diskDirectoryName } from "../../components/data/volumes/live/local-disk";
 import { isWritten, volumeNamed } from "../../components/data/volumes/model";
@@ -10,7 +13,9 @@ import type { DataPlan } from "./journal";
 import { confirm } from "../questions";
 import { type HostVolume, isCopiedWith, labelOf, sourceOf, type Transfer } from "./transfers";
 
-/** What a folder has. `unfinished` is what an interrupted copy, restore, move or import has left. */
+/**
+ * What a folder has. `unfinished` is what an interrupted copy, restore, move or import has left.
+ */
 export type Content = "missing" | "empty" | "file" | "files" | "unmounted" | "unfinished";
 
 /** What the machines and the backups have. */
@@ -18,12 +23,18 @@ export interface Findings {
   /** Undefined if the former machine does not run. */
   source(transfer: Transfer): Content | undefined;
   destination(transfer: Transfer): Content;
-  /** Whether the new machine would have it on its root filesystem, and the former one does not, or is dead. */
+  /**
+   * Whether the new machine would have it on its root filesystem, and the former one does not, or
+   * is dead.
+   */
   fallsOnSystemDisk(transfer: Transfer): boolean;
   hasFilesInBackup(volume: HostVolume): Promise<boolean>;
 }
 
-/** `keep` is what the new machine has already. `restore` gives an empty folder if there is no backup. `skip` leaves it alone. */
+/**
+ * `keep` is what the new machine has already. `restore` gives an empty folder if there is no
+ * backup. `skip` leaves it alone.
+ */
 type Verdict = "copy" | "keep" | "restore" | "empty" | "skip";
 
 type Context = Dialogue & { readonly site: Site };

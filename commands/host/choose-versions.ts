@@ -1,4 +1,7 @@
-/** Chooses the versions that releases start with: those that their data belong to, whatever the inventory declares by now. */
+/**
+ * Chooses the versions that releases start with: those that their data belong to, whatever the
+ * inventory declares by now.
+ */
 import type { Archive } from "../../components/data/recovery/archives";
 import { isWritten, volumesOf } from "../../components/data/volumes/model";
 import { chartImages, parseChartImage } from "../../components/releases/charts/images";
@@ -55,7 +58,10 @@ export function restartedReleases(
     .filter(hasData);
 }
 
-/** @returns what is recorded for each release that needs other versions than the declared ones @throws UsageError */
+/**
+ * @returns what is recorded for each release that needs other versions than the declared ones
+ * @throws UsageError
+ */
 export async function chooseVersions(
   known: Known,
   backups: Backups,
@@ -136,7 +142,8 @@ async function versionsOfData(
   if (choice?.archive !== undefined) {
     const backup = (await backups.of(name)).find((stored) => stored.name === choice.archive);
     const archived = backup ? (await backups.open(backup)).versions : {};
-    // Only the backup before an upgrade has the version of a chart. The others have just its images.
+    // Only the backup before an upgrade has the version of a chart. The others have just its
+    // images.
     const isComplete = release.chart
       ? chartVersionKey in archived
       : Object.keys(archived).length > 0;

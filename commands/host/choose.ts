@@ -26,7 +26,8 @@ type Context = Dialogue & { readonly site: Site };
 type Losses = Pick<Replacement, "lost" | "kept" | "damaged" | "running" | "fromCopy" | "choices">;
 
 /**
- * Chooses for the releases that have no choice yet. It prints the age of each backup, and what has none.
+ * Chooses for the releases that have no choice yet. It prints the age of each backup, and what has
+ * none.
  * @returns all choices @throws UsageError
  */
 export async function chooseBackups(
@@ -103,7 +104,10 @@ async function chooseFor(release: string, losses: Losses, backups: Backups, cont
 const isArchivedAs = (volume: HostVolume, name: string) =>
   [name, allClaims].includes(archivedName(volume));
 
-/** The names of the lost volumes that a backup has, and of the intact ones if the owner wants them of the same time. */
+/**
+ * The names of the lost volumes that a backup has, and of the intact ones if the owner wants them
+ * of the same time.
+ */
 async function volumesToRestore(
   release: string,
   backup: StoredBackup,
@@ -132,7 +136,10 @@ function isCoveredByOther(site: Site, { release, name }: HostVolume): boolean {
   return volume?.coverage === "folder" && !isInFolders(site, volume.folder, name);
 }
 
-/** Whether a volume that is not lost may be restored too. Not if the owner keeps it on a new machine, or another release mounts it. */
+/**
+ * Whether a volume that is not lost may be restored too. Not if the owner keeps it on a new
+ * machine, or another release mounts it.
+ */
 export function mayGoBack(
   site: Site,
   release: string,
@@ -179,7 +186,10 @@ async function confirmEmpty(
     throw new UsageError("Nothing was restored.");
 }
 
-/** The newest backup, or the last one without a mark if the user prefers that. @param all oldest first */
+/**
+ * The newest backup, or the last one without a mark if the user prefers that.
+ * @param all oldest first
+ */
 async function chooseAmong(
   release: string,
   all: readonly StoredBackup[],
@@ -199,7 +209,10 @@ async function chooseAmong(
   );
 }
 
-/** In milliseconds. The name of a release's backup has it in UTC. For a host's, the workstation is taken to be in the same time zone. */
+/**
+ * In milliseconds. The name of a release's backup has it in UTC. For a host's, the workstation is
+ * taken to be in the same time zone.
+ */
 export const timeOf = ({ name, time }: Archive) => timeInName(name) || Date.parse(time);
 
 const describeTime = (archive: Archive) =>

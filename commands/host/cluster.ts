@@ -25,7 +25,10 @@ export async function answeringCluster({
   return access && new SshApi(session, access);
 }
 
-/** Unlike the state, it knows whether a failed upgrade has touched the data. Empty if it does not answer. */
+/**
+ * Unlike the state, it knows whether a failed upgrade has touched the data. Empty if it does not
+ * answer.
+ */
 export async function surveyReleases(
   releases: readonly Release[],
   context: SiteContext,

@@ -15,7 +15,10 @@ export interface InventoryData {
   readonly mesh: { readonly network: string };
 }
 
-/** An entry with the fields that say how this machine is reached. Those that its class or the default gives are left out. */
+/**
+ * An entry with the fields that say how this machine is reached. Those that its class or the
+ * default gives are left out.
+ */
 export function withMachine(entry: Entry, machine: NewHost, { classes }: InventoryData): Entry {
   const { address, hostKey, ssh, jump, architecture, port = 22, user = "root" } = machine;
   const inherited: Entry = { port: 22, user: "root", ...classes[String(entry["class"])] };

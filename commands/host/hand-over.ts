@@ -1,4 +1,7 @@
-/** The order in which the former machines give up their releases and data, before the inventory names the new ones. */
+/**
+ * The order in which the former machines give up their releases and data, before the inventory
+ * names the new ones.
+ */
 import { planCopy } from "../../components/data/backups/plan-copy";
 import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
@@ -13,7 +16,10 @@ import { type HostFolder, isCopiedWith, labelOf, sourceOf, type Transfer } from 
 export interface Steps {
   /** Installs what the copies need. */
   prepare(): Promise<void>;
-  /** Sets aside what Croft has not copied there, marks the folder as unfinished, and copies while the release runs. */
+  /**
+   * Sets aside what Croft has not copied there, marks the folder as unfinished, and copies while
+   * the release runs.
+   */
   copyFirst(copy: HostFolder): Promise<void>;
   /** Fails unless Ceph can still spare the former machines. The first copy may have taken hours. */
   checkCeph(): Promise<void>;
@@ -55,7 +61,8 @@ export async function handOver(journal: Journal, steps: Steps): Promise<void> {
 }
 
 /**
- * Asks whether a former machine that has stopped answering is off. Its final copies are kept, and the others count as lost.
+ * Asks whether a former machine that has stopped answering is off. Its final copies are kept, and
+ * the others count as lost.
  * @param transfers the declared data of the replaced hosts
  * @returns the changes of the journal @throws UsageError unless the owner confirms it
  */

@@ -38,11 +38,16 @@ export interface DataPlan {
 export interface Replacement extends DataPlan {
   /** What follows `host replace`. */
   readonly line: string;
-  /** In seconds since 1970. Backups from after `setUpAt` are of the new machines, and so have none of the lost data. */
+  /**
+   * In seconds since 1970. Backups from after `setUpAt` are of the new machines, and so have none
+   * of the lost data.
+   */
   readonly startedAt: number;
   readonly setUpAt?: number;
   readonly entries: Entries;
-  /** The hosts as they were, and the names of those whose former machines are dead, or still run. */
+  /**
+   * The hosts as they were, and the names of those whose former machines are dead, or still run.
+   */
   readonly formers: readonly Host[];
   readonly dead: readonly string[];
   readonly running: readonly string[];
@@ -50,7 +55,9 @@ export interface Replacement extends DataPlan {
   readonly ceph?: CephPlan;
   /** From `keysOf`. */
   readonly keys: Readonly<Record<string, unknown>>;
-  /** The versions that each release's data belonged to at the start, as far as the cluster has said. */
+  /**
+   * The versions that each release's data belonged to at the start, as far as the cluster has said.
+   */
   readonly installed: Readonly<Record<string, Versions>>;
   /** The releases that another command had left stopped, and that an abort does not start. */
   readonly halfWritten: readonly string[];
@@ -60,7 +67,10 @@ export interface Replacement extends DataPlan {
   readonly downloads?: readonly string[];
   /** Undefined until the backups can be read. */
   readonly choices?: readonly Choice[] | undefined;
-  /** What a backup or the state records for each release that starts with other versions than declared. Undefined until all is chosen. */
+  /**
+   * What a backup or the state records for each release that starts with other versions than
+   * declared. Undefined until all is chosen.
+   */
   readonly versions?: Readonly<Record<string, Versions>> | undefined;
   /** The archives that have turned out to be damaged. */
   readonly damaged: readonly string[];

@@ -30,7 +30,8 @@ export const withOffline = (site: Site, names: readonly string[]): Site => ({
 /**
  * The public halves of the hosts' keys for the mesh and the backup server, by URN.
  * @param state as exported
- * @param ceph a new one gets another key for its orchestrator. Its fsid follows from that, so no former client or disk mistakes it.
+ * @param ceph a new one gets another key for its orchestrator. Its fsid follows from that, so no
+ * former client or disk mistakes it.
  */
 export function keysOf(
   state: string,

@@ -1,4 +1,7 @@
-/** Everything before a replacement changes the site: it prepares the machines, shows the plan, and asks. */
+/**
+ * Everything before a replacement changes the site: it prepares the machines, shows the plan, and
+ * asks.
+ */
 import { registryFolder } from "../../components/addons/builds/live/places";
 import { planCopy } from "../../components/data/backups/plan-copy";
 import { refuseUnkeptOnHosts } from "../../components/data/recovery/unkept";
@@ -90,7 +93,8 @@ export async function propose(
   const foreign = machines.find(({ isNode }, at) => isNode && !isSame(at));
   if (foreign !== undefined)
     throw new UsageError(`${foreign.address} is a node of a cluster already; reinstall it first`);
-  // A host that is declared offline may have missed changes of its releases, so its data are not taken.
+  // A host that is declared offline may have missed changes of its releases, so its data are not
+  // taken.
   const running = formers.filter((host, at) => !isSame(at) && answering.includes(host));
   const dead = formers
     .filter((host, at) => !running.includes(host) && !machines[at]!.isNode)
@@ -127,7 +131,10 @@ type Machines = Pick<Replacement, "formers" | "dead" | "entries" | "ceph"> & {
   readonly running: readonly Host[];
 };
 
-/** Runs all refusals, and then asks what only the owner can decide. @returns with the site as it will be */
+/**
+ * Runs all refusals, and then asks what only the owner can decide.
+ * @returns with the site as it will be
+ */
 async function planReplacement(
   args: ReplaceArgs,
   { running, ...machines }: Machines,
@@ -189,7 +196,10 @@ function withLostCeph<Plan extends DataPlan>(
   };
 }
 
-/** The site with its backups where they are, whatever folder the inventory declares for the new machine. */
+/**
+ * The site with its backups where they are, whatever folder the inventory declares for the new
+ * machine.
+ */
 function withStoredBackups(site: Site, state: string): Site {
   const { backups } = site;
   const folder = storedBackups(state)?.folder;

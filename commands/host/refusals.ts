@@ -26,7 +26,10 @@ const refusal = (reasons: readonly string[]) =>
     [...reasons, "Nothing was changed, since `pulumi up` would refuse the new site."].join("\n"),
   );
 
-/** @param context with the site as it was, and its dead hosts offline @throws UsageError if an edit would leave data behind */
+/**
+ * @param context with the site as it was, and its dead hosts offline
+ * @throws UsageError if an edit would leave data behind
+ */
 export async function refuseLostData(
   stack: string,
   names: readonly string[],
@@ -51,7 +54,10 @@ export async function refuseLostData(
   if (refusals.length > 0) throw refusal(refusals.map(({ text }) => text));
 }
 
-/** The repositories may get another folder on their own new machine. @throws UsageError if the new site would look for them elsewhere */
+/**
+ * The repositories may get another folder on their own new machine.
+ * @throws UsageError if the new site would look for them elsewhere
+ */
 export function refuseMovedBackups(
   { backups }: Site,
   names: readonly string[],
@@ -67,7 +73,10 @@ export function refuseMovedBackups(
   );
 }
 
-/** Locks what the new machines need, and runs Pulumi's preview with them in a copy of the inventory. @throws UsageError */
+/**
+ * Locks what the new machines need, and runs Pulumi's preview with them in a copy of the inventory.
+ * @throws UsageError
+ */
 export async function previewNewSite(
   stack: string,
   entries: Entries,
@@ -96,7 +105,10 @@ export async function previewNewSite(
   }
 }
 
-/** @param context with the site as it will be @throws UsageError if a `pin` names a build that is lost with its builder */
+/**
+ * @param context with the site as it will be
+ * @throws UsageError if a `pin` names a build that is lost with its builder
+ */
 export async function refuseLostPins(registryOf: RegistryOf, context: SiteContext): Promise<void> {
   const faults = [];
   for (const release of context.site.releases)

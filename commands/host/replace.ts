@@ -30,7 +30,10 @@ import { recordRestored, removeRecords, writeChosenVersions } from "./versions";
 
 const READY_SECONDS = 300;
 
-/** The CRDs are applied again, since their refresh asks the former address of the API, and would not miss them. None is deleted. */
+/**
+ * The CRDs are applied again, since their refresh asks the former address of the API, and would not
+ * miss them. None is deleted.
+ */
 const withNewCrds = ["--replace", "**:ReleaseCrds::*"];
 
 const unknownData =
@@ -58,7 +61,8 @@ export async function replaceHosts(args: ReplaceArgs, given: CommandContext): Pr
     .catch(({ message }: Error) => {
       throw new UsageError(`${message.trim()}\n${unfinishedReplacement(project, stack)}`);
     });
-  // The last backup of the project has the unfinished journal, by which a recovered project would restore the data again.
+  // The last backup of the project has the unfinished journal, by which a recovered project would
+  // restore the data again.
   await saveState(stack, context);
   say("\nStarting the releases.");
   const { succeeded, isBackedUp } = await converge(
@@ -100,7 +104,10 @@ const onPresentSite = (
     work({ ...context, session, site: siteOfStack(stack, context) }),
   );
 
-/** A journal stays if plain `up` has finished a replacement, and the same machine may since have been reinstalled again. */
+/**
+ * A journal stays if plain `up` has finished a replacement, and the same machine may since have
+ * been reinstalled again.
+ */
 async function continues(
   journal: Journal,
   args: ReplaceArgs,

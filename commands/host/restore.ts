@@ -90,7 +90,8 @@ async function restoreRelease(
 }
 
 /**
- * Downloads the newest copies from before the set-up. The new machines may have copied their own, nearly empty repositories since.
+ * Downloads the newest copies from before the set-up. The new machines may have copied their own,
+ * nearly empty repositories since.
  * @param before in seconds since 1970 @returns whether there is any
  */
 async function download(journal: Journal, stack: string, before: number, context: SiteContext) {
@@ -107,7 +108,9 @@ async function download(journal: Journal, stack: string, before: number, context
   return journal.read().downloads?.length !== 0;
 }
 
-/** Gives every claim of the new machines its folder, and their copied registries the right owner. */
+/**
+ * Gives every claim of the new machines its folder, and their copied registries the right owner.
+ */
 export async function completeFolders(
   { lost, copies, kept, choices = [] }: Replacement,
   { site, session }: SiteContext,

@@ -31,7 +31,10 @@ export const folderScript = (step: string, { folder, claim = "" }: HostFolder, m
   vars: { folder, claim, ...more },
 });
 
-/** Where an application can have made links on the way into a folder. A claim's parent belongs to root. */
+/**
+ * Where an application can have made links on the way into a folder. A claim's parent belongs to
+ * root.
+ */
 export function writableAround(site: Site, { host, folder, claim }: HostFolder): string[] {
   return claim
     ? [folder]
@@ -44,7 +47,10 @@ export function writableAround(site: Site, { host, folder, claim }: HostFolder):
       ];
 }
 
-/** One that changes it. Those for a claim work beside its data, and only rename or link what is inside. */
+/**
+ * One that changes it. Those for a claim work beside its data, and only rename or link what is
+ * inside.
+ */
 export function changeScript(site: Site, step: string, target: HostFolder, more = {}): Script {
   const { text, vars } = folderScript(step, target, more);
   const writable = target.claim ? [] : writableAround(site, target);

@@ -104,7 +104,8 @@ export function stepsOf(
 
     async stopReleases() {
       const own = { ...context, site: withOffline(context.site, dead) };
-      // Without an API that outlives the replacement, no pod starts again before the second `pulumi up`.
+      // Without an API that outlives the replacement, no pod starts again before the second
+      // `pulumi up`.
       const isReplaced = replacesCluster(context.site, formers);
       if (isReplaced && (await answeringCluster(own)) === undefined) return;
       const onRelease = (name: string, work: (leased: LeasedRelease) => Promise<void>) =>
@@ -114,7 +115,8 @@ export function stepsOf(
         for (const name of releases) await onRelease(name, (leased) => leased.beginStop());
         await abandonMounts(replacement, context);
       }
-      // Their pods would start on an empty `path` as soon as the new node has joined. A stopped release gets no backup either.
+      // Their pods would start on an empty `path` as soon as the new node has joined. A stopped
+      // release gets no backup either.
       for (const name of releases) {
         say(`Stopping ${name}.`);
         await onRelease(name, (leased) => leased.stop());

@@ -119,8 +119,8 @@ function describe(folder: Transfer | Undeclared): string {
 }
 
 /**
- * A rollback needs the built images, if they fit the new machine. The files of the other layers belong to users that it does not
- * have yet.
+ * A rollback needs the built images, if they fit the new machine. The files of the other layers
+ * belong to users that it does not have yet.
  */
 function ofLayers(running: readonly Host[], { site }: SiteContext): Undeclared[] {
   return layerData(site).flatMap(({ layer, host, folder, description }) => {
@@ -163,7 +163,10 @@ async function inspect(
   return new Map(await Promise.all(answers));
 }
 
-/** @returns the copies, without the optional ones that do not fit @throws UsageError if the others do not */
+/**
+ * @returns the copies, without the optional ones that do not fit
+ * @throws UsageError if the others do not
+ */
 async function withRoom(
   copies: readonly HostFolder[],
   optional: readonly HostFolder[],

@@ -1,4 +1,7 @@
-/** Which folders a new machine needs. Their sources are from the state, and their destinations from the inventory; pure. */
+/**
+ * Which folders a new machine needs. Their sources are from the state, and their destinations from
+ * the inventory; pure.
+ */
 import { posix } from "node:path";
 import { layerData } from "../../components/data/recovery/layer-data";
 import { isBackedUp } from "../../components/data/volumes/backup-modes";
@@ -47,7 +50,10 @@ export interface HostVolume extends HostFolder {
   readonly startsEmpty?: true;
 }
 
-/** `optional` folders are copied only if nothing is in the way, since no declared release has its data in them. */
+/**
+ * `optional` folders are copied only if nothing is in the way, since no declared release has its
+ * data in them.
+ */
 export type Transfer =
   | (HostVolume & { readonly kind: "volume" })
   | (HostFolder & { readonly kind: "backups" | "nfs" | "optional" });
@@ -124,7 +130,10 @@ export const volumesOnCeph = (site: Site, stored: DataVolumes): HostVolume[] =>
 const movedFrom = (source: string | undefined, folder: string) =>
   source === undefined || source === folder ? {} : { source };
 
-/** @param mountPoint of the shared filesystem whose volumes are wanted. @default those on the hosts' own disks */
+/**
+ * @param mountPoint of the shared filesystem whose volumes are wanted.
+ * @default those on the hosts' own disks
+ */
 function hostVolumesOf(
   site: Site,
   release: Release,
@@ -179,7 +188,10 @@ function pastOf(
 const isOnOneHost = (from: Location, to: Location) =>
   from !== sharedStorage && parseLocation(from).host === parseLocation(to).host;
 
-/** The folder of a chart's namespace on shared storage, if that has this mount point, or else is one host's disk. */
+/**
+ * The folder of a chart's namespace on shared storage, if that has this mount point, or else is one
+ * host's disk.
+ */
 function sharedClaimsOf(site: Site, release: Release, wanted: string | undefined): HostVolume[] {
   if (release.chart === undefined || planVolumes(site) === undefined) return [];
   const claims = release.rendering?.facts?.claims;
@@ -198,7 +210,8 @@ function sharedClaimsOf(site: Site, release: Release, wanted: string | undefined
 
 /**
  * The replacement takes a volume to another disk of its own host, and nowhere else.
- * @returns the refusals of other moves from or to these hosts, and the state's volumes as they will be
+ * @returns the refusals of other moves from or to these hosts, and the state's volumes as they will
+ * be
  */
 export function planMoves(stored: DataVolumes, declared: DataVolumes, names: readonly string[]) {
   const moves = arrivals(stored, declared).flatMap(({ from, ...rest }) =>

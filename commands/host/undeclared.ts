@@ -29,7 +29,10 @@ export interface FormerPath {
   readonly path: string;
 }
 
-/** It reads the disks, the state, and the backups of removed releases, since only those still know their paths. */
+/**
+ * It reads the disks, the state, and the backups of removed releases, since only those still know
+ * their paths.
+ */
 export async function findUndeclared(
   { transfers, stored, running, backups }: Situation,
   { site, session }: SiteContext,
@@ -74,7 +77,8 @@ export function planUndeclared(
       // A second copy would make it uncertain which one is in use.
       if (declared.some((volume) => volume.claim === claim))
         return { host, folder, description: `a stale copy of ${claim}`, mayBeCopied: false };
-      // The secrets that a chart has generated are beside the `data`, or beside the claims of its namespace.
+      // The secrets that a chart has generated are beside the `data`, or beside the claims of its
+      // namespace.
       const namespace = posix.join(folder, "../..");
       const isAlone = !site.releases.some((release) => claim.startsWith(`${release.namespace}/`));
       const description = `the volume ${claim}, which no release declares`;

@@ -1,4 +1,7 @@
-/** Finds out which versions releases have run and can run, and writes the chosen ones into the inventory. */
+/**
+ * Finds out which versions releases have run and can run, and writes the chosen ones into the
+ * inventory.
+ */
 import { tagsOn } from "../../components/addons/builds/live/registry";
 import { buildersOf, planImages } from "../../components/addons/builds/plan";
 import { releaseNamed } from "../../components/data/recovery/release-named";
@@ -88,7 +91,10 @@ export function versionSources(
   };
 }
 
-/** After the restore, since PostgreSQL's settings follow from where its data are. It changes nothing a second time. */
+/**
+ * After the restore, since PostgreSQL's settings follow from where its data are. It changes nothing
+ * a second time.
+ */
 export async function writeChosenVersions(
   { versions: chosen = {} }: Replacement,
   stack: string,
@@ -106,7 +112,10 @@ export async function writeChosenVersions(
   }
 }
 
-/** The releases whose restored data may be older than the versions that a surviving cluster has installed. */
+/**
+ * The releases whose restored data may be older than the versions that a surviving cluster has
+ * installed.
+ */
 async function revertedReleases(replacement: Replacement, stack: string, context: Context) {
   const { site, session } = context;
   const { formers, installed, choices = [] } = replacement;
@@ -126,7 +135,10 @@ async function revertedReleases(replacement: Replacement, stack: string, context
   return reverted.map((release) => ({ ...release, cluster }));
 }
 
-/** As a rollback does, so that `pulumi up` takes the change of versions for no upgrade of the restored data. */
+/**
+ * As a rollback does, so that `pulumi up` takes the change of versions for no upgrade of the
+ * restored data.
+ */
 export async function recordRestored(replacement: Replacement, stack: string, context: Context) {
   for (const { cluster, named, versions, archive } of await revertedReleases(
     replacement,

@@ -29,7 +29,10 @@ function hasDockerfile({ build = {} }: Service, { readPath }: Project): boolean 
   return readPath(join(context, dockerfile)) !== undefined;
 }
 
-/** Published Compose files often have both `image` and `build`, and their users only the file. These get the image. */
+/**
+ * Published Compose files often have both `image` and `build`, and their users only the file. These
+ * get the image.
+ */
 export function isBuilt(service: Service, project: Project): boolean {
   if (service.build === undefined || unbuildableReason(service) !== undefined) return false;
   return !hasImage(service) || hasDockerfile(service, project);

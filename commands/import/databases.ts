@@ -21,7 +21,8 @@ export function keepLocal(
 ): void {
   if (site.volumes?.defaultHost !== undefined) return;
   if (site.hosts.filter(isNode).length < 2 || !isDatabase(service)) return;
-  // A volume that is read-only or has a name is a mapping. Other containers use it too, and may run elsewhere.
+  // A volume that is read-only or has a name is a mapping. Other containers use it too, and may run
+  // elsewhere.
   const own = Object.entries(volumes).filter(
     (entry): entry is [string, string] => typeof entry[1] === "string",
   );

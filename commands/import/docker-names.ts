@@ -31,7 +31,10 @@ export function aliasesOf(members: readonly Member[]): Aliases {
   );
 }
 
-/** Matches a name where its surroundings show that it means a host: in a URL, before a port, or after `host=` or `-h`. */
+/**
+ * Matches a name where its surroundings show that it means a host: in a URL, before a port, or
+ * after `host=` or `-h`.
+ */
 export function hostPattern(name: string): RegExp {
   const host = `(?<![\\w.-])${name.replace(/[^\w-]/g, "\\$&")}(?![\\w.-])`;
   const before = String.raw`://(?:[^/\s]*@)?|@tcp\(|/dev/tcp/|(?:host(?:name)?|server)["']?\s*[=: ]\s*["']?|\s-[hH]\s+|\bnc\s(?:-\w+\s(?:\d\s)?)*`;
@@ -80,7 +83,9 @@ export interface NamesArgs {
   readonly written: readonly (readonly [string, string])[];
 }
 
-/** Warns of each name or address that worked only in Docker. @returns the notes about the whole file */
+/**
+ * Warns of each name or address that worked only in Docker. @returns the notes about the whole file
+ */
 export function reportDockerNames(args: NamesArgs): Note[] {
   const { members, aliases, written } = args;
   const lost = lostNames(args);
@@ -94,7 +99,8 @@ export function reportDockerNames(args: NamesArgs): Note[] {
   for (const [alias, owner] of members.length > 1 ? aliases : []) {
     if (owner.runBefore) continue;
     const isUsed = written.some(([, value]) => value.includes(alias));
-    // Nobody declares an alias without a use for it, so that use is a default of an image or a file in a volume.
+    // Nobody declares an alias without a use for it, so that use is a default of an image or a file
+    // in a volume.
     if (networkAliases(owner).includes(alias) && !isUsed)
       owner.warn(
         `its alias ${alias} no longer resolves; write ${owner.name} in the setting that has this name, which may be an image's default`,
@@ -106,7 +112,10 @@ export function reportDockerNames(args: NamesArgs): Note[] {
   return unseen.length > 0 ? [{ text, breaks: false }] : [];
 }
 
-/** A `container_name` is mostly for `docker ps`. It gets into settings where users connect applications to each other. */
+/**
+ * A `container_name` is mostly for `docker ps`. It gets into settings where users connect
+ * applications to each other.
+ */
 function mayBeConfigured(alias: string, owner: Member, members: readonly Member[]): boolean {
   const published = members.filter(({ service }) => service.ports?.length);
   const isLabel = [owner.service.container_name, owner.service.hostname].includes(alias);

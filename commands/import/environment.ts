@@ -62,7 +62,10 @@ export function variablesOf(
   return { secrets, environments, written, notes: unset.length ? [{ text, breaks: false }] : [] };
 }
 
-/** From `env_file` and `environment`. A variable that is only passed through is undefined if nothing sets it. */
+/**
+ * From `env_file` and `environment`. A variable that is only passed through is undefined if nothing
+ * sets it.
+ */
 function declaredBy(
   { key, service, warn }: Member,
   project: Project,

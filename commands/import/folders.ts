@@ -71,8 +71,9 @@ export function userOf(folder: string, { releases }: Site) {
 }
 
 /**
- * Whether something outside the container fills or reads a folder, so that a copy in a volume would be cut off from it.
- * Containers that share a folder beside the Compose file can share a volume instead.
+ * Whether something outside the container fills or reads a folder, so that a copy in a volume would
+ * be cut off from it. Containers that share a folder beside the Compose file can share a volume
+ * instead.
  */
 export function staysInPlace(
   source: string,
@@ -90,7 +91,10 @@ export function staysInPlace(
   return isShared || userOf(source, site) !== undefined || related.some(isLibrary);
 }
 
-/** The texts of a folder beside the Compose file, by path in it. Undefined unless it has only a few small settings. */
+/**
+ * The texts of a folder beside the Compose file, by path in it. Undefined unless it has only a few
+ * small settings.
+ */
 export function settingsIn(
   source: string,
   uses: readonly Use[],

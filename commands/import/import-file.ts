@@ -34,7 +34,10 @@ export interface FileArgs {
   readonly old?: OldPlace | undefined;
 }
 
-/** Imports a Compose file into a stack's inventory and secrets. @throws UsageError, InventoryError: nothing is written */
+/**
+ * Imports a Compose file into a stack's inventory and secrets.
+ * @throws UsageError, InventoryError: nothing is written
+ */
 export async function importFile(args: FileArgs, context: CommandContext): Promise<boolean> {
   const files = filesOf(args.stack, context);
   const { plan, report, admissions } = convert(args, textsOf(files), readFromDisk, context.project);

@@ -20,7 +20,10 @@ const reasons: readonly (readonly [field: RegExp, reason: string, breaks?: true]
   [/^/, "a release from images has no such field"],
 ];
 
-/** Reports every field of a service that is not imported, even an unknown one. @returns those that need no explanation */
+/**
+ * Reports every field of a service that is not imported, even an unknown one.
+ * @returns those that need no explanation
+ */
 export function reportLeftOut({ service, note, warn }: Member, config: ContainerConfig): string[] {
   const { deploy, network_mode: mode = "", restart = "" } = service;
   const hasDevices = Boolean(config.devices?.length);

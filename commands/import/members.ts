@@ -43,7 +43,10 @@ export const imageName = ({ image = "" }: Service) => image.split("/").at(-1)!.s
 
 export const isDockerSocket = (path = "") => /\/(docker|podman)\.sock$/.test(path);
 
-/** The services that can run in a cluster. The others get a note. @throws UsageError if there is none, or names collide */
+/**
+ * The services that can run in a cluster. The others get a note.
+ * @throws UsageError if there is none, or names collide
+ */
 export function membersOf(project: Project, report: (note: Note) => void): Member[] {
   const members: Member[] = [];
   const faults: string[] = [];
@@ -56,7 +59,8 @@ export function membersOf(project: Project, report: (note: Note) => void): Membe
       unfitReason(key, project) ??
       (orphan && `it has the network of ${leader}, which is not imported`);
     if (reason) {
-      // Without its image, a part of the application is missing. The other reasons concern tools around it.
+      // Without its image, a part of the application is missing. The other reasons concern tools
+      // around it.
       const breaks = !hasSource(service, project) || unfitReason(key, project) === undefined;
       report({
         service: key,

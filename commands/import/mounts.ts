@@ -12,7 +12,9 @@ import { isSecretFileName, type Secrets } from "./secrets";
 
 /** A volume whose data are on the old machine. */
 export interface Copy {
-  /** The folder there, absolute or relative to the Compose file. Undefined for an anonymous volume. */
+  /**
+   * The folder there, absolute or relative to the Compose file. Undefined for an anonymous volume.
+   */
   readonly source: string | undefined;
   readonly program: string;
   readonly mountPath: string;

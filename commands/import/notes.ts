@@ -17,7 +17,10 @@ export function shortList(names: Iterable<string | number>): string {
     : all.join(", ");
 }
 
-/** One line for each text, with all the services that it applies to. Notes about the whole file come first. */
+/**
+ * One line for each text, with all the services that it applies to. Notes about the whole file come
+ * first.
+ */
 export function renderNotes(notes: readonly Note[]): string[] {
   const services = new Map<string, string[]>();
   const general = notes.filter(({ service }) => service === undefined);

@@ -19,7 +19,8 @@ const commandOf = ({ entrypoint = [], command = [] }: Service) => [...entrypoint
 const sourceOf = ({ service }: Member) => service.image ?? JSON.stringify(service.build);
 
 /**
- * Finds the services that end although no other waits for that. It warns of those that cannot safely become init containers.
+ * Finds the services that end although no other waits for that. It warns of those that cannot
+ * safely become init containers.
  * @param members the main application first
  * @returns for each of the others, the member that it runs before
  */
@@ -41,8 +42,8 @@ export function placeOneShots(members: readonly Member[]): Map<Member, Member> {
     const target =
       able.find((member) => dependsOn(member, job)) ??
       able.find((member) => sourceOf(member) === sourceOf(job));
-    // With `on-failure`, it has succeeded at every `docker compose up`. Any other may fail once its work is done, and would
-    // then keep the application from starting.
+    // With `on-failure`, it has succeeded at every `docker compose up`. Any other may fail once its
+    // work is done, and would then keep the application from starting.
     const isRepeatable = policyOf(job.service).startsWith("on-failure");
     if (target && keepsRunning(target) && isRepeatable && isNamedLikeJob(job))
       placed.set(job, target);

@@ -3,7 +3,10 @@ import { imageName, type Member } from "./members";
 import { keepsHostNetwork, publishedBy } from "./ports";
 import { routesOf } from "./routes";
 
-/** Images that ask for no password unless their variables, command or files match the second pattern. */
+/**
+ * Images that ask for no password unless their variables, command or files match the second
+ * pattern.
+ */
 const openUnless: readonly (readonly [image: RegExp, locked: RegExp])[] = [
   [
     /^(redis|valkey|keydb|dragonfly)(-stack.*|-server)?$/,
@@ -25,7 +28,10 @@ export interface OpenArgs {
   readonly texts: (member: Member) => readonly (readonly [string, string])[];
 }
 
-/** Notes each service that relied on Docker's network for protection, for a site whose pods are not isolated. */
+/**
+ * Notes each service that relied on Docker's network for protection, for a site whose pods are not
+ * isolated.
+ */
 export function reportOpenServices({ members, texts }: OpenArgs): void {
   for (const member of members) {
     const { name, service, runBefore, note } = member;

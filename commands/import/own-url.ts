@@ -28,7 +28,10 @@ const proxyList =
 const otherSystem =
   /(^|-)(db|database|smtp|e?mail(er)?|imap|ldap|oidc|oauth2?|openid|sso|saml|s3|aws|storage|api|ollama|openai|discord|slack)(-|$)/;
 
-/** Whatever its name, a list of hosts with a bare localhost among them has the application's own names. */
+/**
+ * Whatever its name, a list of hosts with a bare localhost among them has the application's own
+ * names.
+ */
 function isAllowList(variable: string, value: string): boolean {
   const entries = value.split(/[\s,;"'[\]]+/).filter(Boolean);
   const isOfHosts =
@@ -39,7 +42,10 @@ function isAllowList(variable: string, value: string): boolean {
   );
 }
 
-/** The scheme and the port of the own URL. A bare PROTOCOL or USE_SSL is not among them: it may make the server speak TLS. */
+/**
+ * The scheme and the port of the own URL. A bare PROTOCOL or USE_SSL is not among them: it may make
+ * the server speak TLS.
+ */
 const urlParts: readonly (readonly [name: RegExp, old: RegExp, needed: string])[] = [
   [/(protocol|url)-use-?(ssl|https)$|^openproject-https$/, /^(false|no|0)$/i, "true"],
   [/url-add-?port$/, /^(true|yes|1)$/i, "false"],
@@ -53,7 +59,9 @@ const urlParts: readonly (readonly [name: RegExp, old: RegExp, needed: string])[
 
 type Url = NonNullable<ReturnType<typeof parseUrl>>;
 
-/** The parts of "https://wiki.example.org:8443/x", or of a host name. Undefined for any other value. */
+/**
+ * The parts of "https://wiki.example.org:8443/x", or of a host name. Undefined for any other value.
+ */
 function parseUrl(value: string) {
   const [, scheme, host, port, rest = ""] =
     /^(https?:\/\/)?([\w.-]*)(?::(\d*))?(\/\S*)?$/.exec(value) ?? [];
@@ -68,7 +76,10 @@ function unprefixed(variable: string, { name, service }: Member, release: string
   return own.includes(first) && rest.length > 0 ? rest.join("-") : slug(variable);
 }
 
-/** A member's variables as the inventory has them, so without secrets. Those that are left out are empty. */
+/**
+ * A member's variables as the inventory has them, so without secrets. Those that are left out are
+ * empty.
+ */
 function shownVariables(member: Member, { written, environments }: Variables) {
   return written
     .get(member)!
@@ -124,7 +135,10 @@ function webAppsOf(pages: readonly Page[], args: UrlArgs) {
   };
 }
 
-/** What a variable must do, as in "become https"; undefined if it can stay. The first rule that applies decides. */
+/**
+ * What a variable must do, as in "become https"; undefined if it can stay. The first rule that
+ * applies decides.
+ */
 function adviceOn(
   [variable, value]: readonly [string, string],
   member: Member,
@@ -153,7 +167,10 @@ function adviceOn(
   return newUrl === undefined || newUrl === value ? undefined : `become ${newUrl}`;
 }
 
-/** Names each variable that has to change because the application is now behind the site's reverse proxy. */
+/**
+ * Names each variable that has to change because the application is now behind the site's reverse
+ * proxy.
+ */
 export function reportOwnUrls(pages: readonly Page[], args: UrlArgs): void {
   const { members, site, variables } = args;
   if (pages.length === 0) return;

@@ -98,7 +98,8 @@ export function planImport(args: ImportArgs): ImportPlan {
       (candidate) =>
         !pages.some(({ service, port }) => service === member.name && port === candidate),
     );
-    // The default probe waits for one port, which a first-run wizard on another may have yet to open.
+    // The default probe waits for one port, which a first-run wizard on another may have yet to
+    // open.
     if (!config.sidecar && ports.filter((port) => typeof port === "number").length > 1)
       config.healthcheck ??= "none";
     reportContainer(member, config);
@@ -191,7 +192,10 @@ function hostOf(
   return name;
 }
 
-/** A container with `ports` is reachable only on those, so ports that other containers use for it are added. */
+/**
+ * A container with `ports` is reachable only on those, so ports that other containers use for it
+ * are added.
+ */
 function portsOf(member: Member, programs: ImportPlan["programs"]): (string | number)[] {
   const own = namedPorts(member);
   if (own.length === 0) return [];
@@ -221,7 +225,10 @@ const zammadBackends = {
   ZAMMAD_WEBSOCKET_HOST: "zammad-websocket",
 };
 
-/** nginx's own `resolver` ignores the pod's search domains, so it does not find a container by its short name. */
+/**
+ * nginx's own `resolver` ignores the pod's search domains, so it does not find a container by its
+ * short name.
+ */
 function reportShortNames({
   release,
   members,
@@ -261,7 +268,10 @@ const usingSqlite =
   /^(uptime-kuma|vaultwarden|jellyfin|plex|pms-docker|emby(server)?|(son|rad|lid|prowl|baz)arr|home-?assistant|navidrome|audiobookshelf|gitea|forgejo|grafana|n8n|pihole)$/;
 const server = /postgres|mysql|mariadb/;
 
-/** Notes a SQLite database that is now on NFS. Its locking and its write-ahead log are made for local disks. */
+/**
+ * Notes a SQLite database that is now on NFS. Its locking and its write-ahead log are made for
+ * local disks.
+ */
 function reportSqlite(
   { service, note }: Member,
   { volumes = {}, environment = {} }: ContainerConfig,

@@ -6,7 +6,10 @@ import type { Port, Service } from "./compose/service";
 import { imageName, type Member } from "./members";
 import { routesOf } from "./routes";
 
-/** Images that discover devices, or are discovered, by broadcasts, which a published port does not carry. */
+/**
+ * Images that discover devices, or are discovered, by broadcasts, which a published port does not
+ * carry.
+ */
 const broadcasting =
   /home-?assistant|homebridge|esphome|matter|plex|pihole|adguard|unifi|syncthing|dlna|scrypted|tailscale/;
 

@@ -17,7 +17,10 @@ export function imageOf({ service }: Member): string {
   return digest ? `${tagged}@${digest}` : tagged;
 }
 
-/** Whether its command line contains a secret, which must appear neither in the inventory nor in a process list. */
+/**
+ * Whether its command line contains a secret, which must appear neither in the inventory nor in a
+ * process list.
+ */
 export function hasSecretInCommand(
   { service: { entrypoint = [], command = [] } }: Member,
   secrets: Secrets,

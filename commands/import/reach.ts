@@ -25,8 +25,8 @@ const isDhcp = ({ target, udp }: Port) => udp && target === 67;
 const needsClient = ({ target }: Port) => [25, 53, 465, 587].includes(target);
 
 /**
- * Published ports are exposed on the site's hosts. A container gets a service address if its ports cannot all be exposed
- * there, or if it needs to see its clients' addresses.
+ * Published ports are exposed on the site's hosts. A container gets a service address if its ports
+ * cannot all be exposed there, or if it needs to see its clients' addresses.
  * @throws UsageError if another release has one of them
  */
 export function planReach(members: readonly Member[], args: ReachArgs): Reach {
@@ -167,7 +167,10 @@ function reportLocalPorts(
       note(`port ${describePort(port)} was open only on the machine itself; ${now}`);
 }
 
-/** The ports that clients on the home network reached, except those with an ingress route or a login. */
+/**
+ * The ports that clients on the home network reached, except those with an ingress route or a
+ * login.
+ */
 function openPorts(member: Member, args: ReachArgs): Port[] {
   const { name, service, warn } = member;
   if (keepsHostNetwork(service)) return [];
@@ -183,7 +186,10 @@ function openPorts(member: Member, args: ReachArgs): Port[] {
   });
 }
 
-/** A service's old address, if it is free in the site's pool. Otherwise the last: MetalLB assigns the first to charts. */
+/**
+ * A service's old address, if it is free in the site's pool. Otherwise the last: MetalLB assigns
+ * the first to charts.
+ */
 function freeAddress(
   members: readonly Member[],
   { kubernetes, releases }: Site,

@@ -11,8 +11,8 @@ export interface ReadinessArgs {
 }
 
 /**
- * A container's health check and host name. A Service leads only to ready pods, so a check that connects to its own
- * Service would never pass.
+ * A container's health check and host name. A Service leads only to ready pods, so a check that
+ * connects to its own Service would never pass.
  */
 export function readinessOf(
   member: Member,

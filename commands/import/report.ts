@@ -114,7 +114,8 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
         `--data ${forShell(sourceOf(copy, old))} ${forShell(targetOf(copy, plan))} --stack ${stack}`,
       ),
     ),
-    // Last, since many applications do not start without their settings, or run their initial setup again.
+    // Last, since many applications do not start without their settings, or run their initial setup
+    // again.
     `npx croft up --stack ${stack}`,
   ];
 }

@@ -31,8 +31,9 @@ function isSecret(name: string, value: string): boolean {
 }
 
 /**
- * A text without the names of the shell variables that it reads, which would look like assignments. A default, as in
- * `${PASSWORD:-x}`, may be a secret and stays. So do PHP's `$PASSWORD = x` and nginx's `set $SECRET x`.
+ * A text without the names of the shell variables that it reads, which would look like assignments.
+ * A default, as in `${PASSWORD:-x}`, may be a secret and stays. So do PHP's `$PASSWORD = x` and
+ * nginx's `set $SECRET x`.
  */
 const withoutReferences = (text: string) =>
   text
@@ -41,7 +42,10 @@ const withoutReferences = (text: string) =>
     .replace(/(?<!\bset\s+)\$[A-Z_][A-Z\d_]*(?=["']?[ \t]+[^\s=:])/g, "$$V")
     .replace(/:\$[A-Z_]+@/g, "@");
 
-/** Whether a text has a secret like `password: x`, `?token=x` or `--requirepass x`. A shell variable does not count. */
+/**
+ * Whether a text has a secret like `password: x`, `?token=x` or `--requirepass x`. A shell variable
+ * does not count.
+ */
 function assignsSecret(text: string): boolean {
   // In a comment of several words, "pass the request" is prose.
   const settings = withoutReferences(text).replace(
@@ -60,7 +64,10 @@ function assignsSecret(text: string): boolean {
   );
 }
 
-/** The secrets of one Compose file. They are recognised by the names of their variables, and then by value elsewhere. */
+/**
+ * The secrets of one Compose file. They are recognised by the names of their variables, and then by
+ * value elsewhere.
+ */
 export class Secrets {
   /** The secrets that the release references. The value is undefined if the user has to set it. */
   readonly taken = new Map<string, string | undefined>();
@@ -68,7 +75,10 @@ export class Secrets {
   private readonly known = new Map<string, string>();
   private readonly anyKnown: RegExp;
 
-  /** @param names of containers and images. A password like "postgres" is not replaced where it may mean one, or a user */
+  /**
+   * @param names of containers and images. A password like "postgres" is not replaced where it may
+   * mean one, or a user
+   */
   constructor(variables: readonly (readonly [string, string])[], names: readonly string[]) {
     const users = variables.filter(
       ([name]) => /(user|name|db|database)$/i.test(name) && !secretName.test(slug(name)),
@@ -108,7 +118,10 @@ export class Secrets {
     );
   }
 
-  /** A text with its references replaced by their values. It is for searching, and must not be printed. */
+  /**
+   * A text with its references replaced by their values. It is for searching, and must not be
+   * printed.
+   */
   reveal(text: string): string {
     return [...this.taken].reduce(
       (expanded, [name, value = ""]) => expanded.replaceAll(mentionOf(name), () => value),

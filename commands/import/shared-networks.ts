@@ -3,7 +3,10 @@ import type { ComposeFile } from "./compose/service";
 import { type Aliases, namesHost, textsOf } from "./docker-names";
 import type { Member } from "./members";
 
-/** A connection between the imported release and another, which `networkPolicy.from` of the server has to admit. */
+/**
+ * A connection between the imported release and another, which `networkPolicy.from` of the server
+ * has to admit.
+ */
 export interface Admission {
   readonly client: string;
   readonly server: string;
@@ -20,8 +23,9 @@ export interface SharedNetworkArgs {
 }
 
 /**
- * A Compose file does not say who else is in a shared network, and a reverse proxy's often has every project. So a release is
- * admitted where its settings name a container of the other, whichever of the two is imported first.
+ * A Compose file does not say who else is in a shared network, and a reverse proxy's often has
+ * every project. So a release is admitted where its settings name a container of the other,
+ * whichever of the two is imported first.
  */
 export function planAdmissions(args: SharedNetworkArgs): Admission[] {
   if (!args.site.kubernetes?.networkPolicies) return [];

@@ -32,7 +32,9 @@ export const routedPorts = (service: Service) => [
   ...new Set(routesOf(service).map((route) => portOf(route, service))),
 ];
 
-/** The release's ingress routes: those of the proxy labels, or else to the most likely HTTP port. */
+/**
+ * The release's ingress routes: those of the proxy labels, or else to the most likely HTTP port.
+ */
 export function planPages(args: PagesArgs): Page[] {
   const isLabelled = args.members.some(({ service }) => routesOf(service).length > 0);
   return isLabelled ? labelledPages(args) : guessedPages(args);
@@ -79,7 +81,10 @@ function labelledPages({ members, site }: PagesArgs): Page[] {
   return pages;
 }
 
-/** One for the likeliest port, and one for each further container whose own URL is in the site's domain. */
+/**
+ * One for the likeliest port, and one for each further container whose own URL is in the site's
+ * domain.
+ */
 function guessedPages(args: PagesArgs): Page[] {
   const { release, site } = args;
   if (site.web === undefined) return [];

@@ -10,14 +10,18 @@ export const receiverForms = `  https://ntfy.sh/TOPIC  a topic of any ntfy serve
   telegram:CHAT_ID       \`up\` asks for the bot's token
   none                   no monitoring. docs/monitoring.md shows how to add it later, also with mail`;
 
-/** @returns undefined for "none" @throws UsageError, which does not repeat the text, since that may be a secret */
+/**
+ * @returns undefined for "none"
+ * @throws UsageError, which does not repeat the text, since that may be a secret
+ */
 export function parseReceiver(text: string): AlertChoice | undefined {
   if (text === "none") return undefined;
   if (text === "webhook") return { webhook: secretUrl };
   if (text === "discord") return { discord: true };
   const [, chat] = /^telegram:(-?\d{1,15})$/.exec(text) ?? [];
   if (chat !== undefined) return { telegram: { chat: Number(chat) } };
-  // By this parameter, the alert proxy knows that ntfy needs a text in place of Alertmanager's JSON.
+  // By this parameter, the alert proxy knows that ntfy needs a text in place of Alertmanager's
+  // JSON.
   const [, topic] = /^(https?:\/\/[^/]+\/[\w-]{1,64})(\?template=alertmanager)?$/.exec(text) ?? [];
   const choice = { webhook: `${topic}?template=alertmanager` };
   if (topic !== undefined && alertsSchema.safeParse(choice).success) return choice;

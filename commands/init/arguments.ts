@@ -5,7 +5,10 @@ import type { NewHost } from "./files";
 
 export const form = "[HOST=][USER@]ADDRESS[,ATTRIBUTE...]";
 
-/** A machine on the command line. Its `address` may be an alias in the SSH configuration, and its `name` may be empty. */
+/**
+ * A machine on the command line. Its `address` may be an alias in the SSH configuration, and its
+ * `name` may be empty.
+ */
 export type Machine = Pick<
   NewHost,
   "name" | "address" | "user" | "architecture" | "roles" | "disks"

@@ -23,7 +23,10 @@ export function suggestedDestination(hosts: readonly NewHost[]): string {
   return `${(others.find(({ address }) => !isPublic(address)) ?? others[0] ?? hosts[0]!).name}:/srv/backups`;
 }
 
-/** Asks where backups go, until the answer is valid. @param validate throws an InventoryError @throws Error if nobody is asked */
+/**
+ * Asks where backups go, until the answer is valid. @param validate throws an InventoryError
+ * @throws Error if nobody is asked
+ */
 export async function chooseBackups(
   args: InitArgs,
   machines: readonly Inspected[],

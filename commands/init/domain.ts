@@ -23,7 +23,10 @@ export function parseDomain({ domain = "none", dnsProvider }: InitArgs): DomainC
   return { domain: domain.toLowerCase(), dnsProvider };
 }
 
-/** Asks until the answers are valid. @returns undefined if the site keeps its own CA @throws UsageError */
+/**
+ * Asks until the answers are valid. @returns undefined if the site keeps its own CA
+ * @throws UsageError
+ */
 export async function chooseDomain(
   args: InitArgs,
   { ask, say }: Dialogue,

@@ -24,7 +24,8 @@ interface Inventory {
 }
 
 /**
- * Prepares each host that is not offline or stopped, and pins its key. A jump host is ready before those behind it are contacted.
+ * Prepares each host that is not offline or stopped, and pins its key. A jump host is ready before
+ * those behind it are contacted.
  * @returns false if the user does not agree to the changes
  * @throws InventoryError, Error
  */

@@ -50,7 +50,10 @@ export const cephMountPoint = "/srv/home";
 /** A file of a new site: its path in the project's folder, and its text. */
 export type Files = Readonly<Record<string, string>>;
 
-/** The newest release that the lab has. The schema's default stays older, so that no site is upgraded unasked. */
+/**
+ * The newest release that the lab has. The schema's default stays older, so that no site is
+ * upgraded unasked.
+ */
 const containerd = "2.3.9";
 
 /** The files that every project has, whatever its sites. @param croft where npm gets Croft from */
@@ -72,7 +75,8 @@ plugins:
       path: node_modules/croft/provider/bin
 ${withBackend ? localBackend.settings : ""}`,
     ...(withBackend && { [localBackend.ignoreFile]: localBackend.ignored }),
-    // Not `main` in Pulumi.yaml: the engine would start everything in that folder, and look for charts there.
+    // Not `main` in Pulumi.yaml: the engine would start everything in that folder, and look for
+    // charts there.
     "index.js": `// The program that Pulumi runs. The site is described in stacks/.
 module.exports = require("croft");
 `,
@@ -103,7 +107,10 @@ export function siteFiles(
   };
 }
 
-/** For machines that were not inspected. If none has a role, they all form a cluster, with one or three of them as control planes. */
+/**
+ * For machines that were not inspected. If none has a role, they all form a cluster, with one or
+ * three of them as control planes.
+ */
 function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.length > 0)) return machines;
   const controlPlanes = machines.length < 3 ? 1 : 3;
@@ -113,7 +120,9 @@ function withRoles(machines: readonly NewHost[]): readonly NewHost[] {
   }));
 }
 
-/** Alerts need a monitoring host. Unless the caller has chosen one, it is the machine with the data. */
+/**
+ * Alerts need a monitoring host. Unless the caller has chosen one, it is the machine with the data.
+ */
 function withMonitoring(machines: readonly NewHost[]): readonly NewHost[] {
   if (machines.some(({ roles }) => roles.includes("monitoring"))) return machines;
   const name = dataHostOf(machines) ?? machines[0]!.name;
@@ -238,7 +247,10 @@ ${backups.hostKey ? `  hostKey: ${backups.hostKey}\n` : ""}`,
   ];
 }
 
-/** Two for each worker that is probably a Raspberry Pi, four for each other. At most eight, since each is a Helm run on the workstation. */
+/**
+ * Two for each worker that is probably a Raspberry Pi, four for each other. At most eight, since
+ * each is a Helm run on the workstation.
+ */
 function parallelReleases(machines: readonly NewHost[]): number {
   const shares = machines
     .filter(({ roles }) => roles.includes("worker"))

@@ -27,7 +27,9 @@ export interface Inspected {
   readonly ssh: SystemSsh;
 }
 
-/** Another machine of the site, which may be the jump host, and whose name and host key are taken. */
+/**
+ * Another machine of the site, which may be the jump host, and whose name and host key are taken.
+ */
 type Known = Pick<Inspected, "access"> & { readonly given: Pick<Machine, "address"> };
 
 /** Reads a machine, and changes nothing. The caller closes its `ssh`. @throws Error */

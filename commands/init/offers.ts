@@ -15,7 +15,10 @@ export interface EmptyDisks {
   readonly bytes: Readonly<Record<string, number>>;
 }
 
-/** @param candidates none unless there are three @throws UsageError if --ceph asks for what cannot be had */
+/**
+ * @param candidates none unless there are three
+ * @throws UsageError if --ceph asks for what cannot be had
+ */
 export async function acceptsCeph(
   { ceph, yes }: InitArgs,
   candidates: readonly EmptyDisks[],

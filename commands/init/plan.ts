@@ -25,7 +25,10 @@ export interface Facts {
   readonly root: "already" | "free" | "sudo" | "su";
   readonly withoutSudo?: string;
   readonly lid?: string;
-  /** Present if the memory cgroup is off: the file with a Raspberry Pi's kernel command line, or empty. */
+  /**
+   * Present if the memory cgroup is off: the file with a Raspberry Pi's kernel command line, or
+   * empty.
+   */
   readonly withoutCgroup?: string;
 }
 
@@ -44,7 +47,10 @@ export function unfitness(given: Machine, { architecture }: Facts): string | und
     : `is ${architecture}; leave out ${given.architecture}`;
 }
 
-/** Its alias, under which later commands find its keys in the SSH configuration, or else its hostname. Installers give all machines the same. */
+/**
+ * Its alias, under which later commands find its keys in the SSH configuration, or else its
+ * hostname. Installers give all machines the same.
+ */
 export function nameOf(
   { name, address }: Machine,
   { hostname }: Facts,

@@ -13,7 +13,10 @@ import { machineScript } from "./script";
 
 const rootShells = { already: "sh", free: "sudo sh", sudo: "sudo sh", su: "su - root -s /bin/sh" };
 
-/** Lists what the machines lack, asks, and makes these changes. @returns false if the user does not agree @throws Error */
+/**
+ * Lists what the machines lack, asks, and makes these changes. @returns false if the user does not
+ * agree @throws Error
+ */
 export async function prepare(
   machines: readonly Inspected[],
   yes: boolean,

@@ -19,7 +19,10 @@ export const withRole = <One extends Candidate>(machine: One, role: string): One
   host: { ...machine.host, roles: [...machine.host.roles, role] },
 });
 
-/** In the same order. Machines that are too small for any site get the roles that they would need, for `roleFaults` to name. */
+/**
+ * In the same order. Machines that are too small for any site get the roles that they would need,
+ * for `roleFaults` to name.
+ */
 export function proposeRoles<One extends Candidate>(machines: readonly One[]): (One & Proposed)[] {
   const assign = (machine: One, roles: readonly string[], reason: string) => ({
     ...machine,
@@ -67,7 +70,8 @@ function whyOnlyWorker(machine: Candidate, count: number): string {
 }
 
 /**
- * Monitoring goes to the machine with the data, whose loss its owner notices anyway. From there, it reports the loss of the backups.
+ * Monitoring goes to the machine with the data, whose loss its owner notices anyway. From there, it
+ * reports the loss of the backups.
  * @returns undefined if no machine has the memory for it
  */
 export function withMonitoringWhereItFits<One extends Candidate>(
@@ -83,7 +87,10 @@ export function withMonitoringWhereItFits<One extends Candidate>(
   );
 }
 
-/** The machines that could be Ceph's storage hosts; none unless there are three. @param hasEmptyDisk by name */
+/**
+ * The machines that could be Ceph's storage hosts; none unless there are three.
+ * @param hasEmptyDisk by name
+ */
 export function storageCandidates<One extends Candidate>(
   machines: readonly One[],
   hasEmptyDisk: (name: string) => boolean,

@@ -26,7 +26,8 @@ type Validate = (site: NewSite) => unknown;
 const noRoomForMonitoring = "no machine has the memory for monitoring beside its other roles";
 
 /**
- * Inspects and prepares the machines, and asks what a complete site needs. It writes no file of the project.
+ * Inspects and prepares the machines, and asks what a complete site needs. It writes no file of the
+ * project.
  * @returns undefined if the user does not agree to the changes
  * @throws Error
  */
@@ -67,7 +68,10 @@ export async function setUp(args: InitArgs, context: CommandContext): Promise<Ne
   }
 }
 
-/** Before any machine is changed. @returns with their roles; undefined if the user does not agree @throws UsageError */
+/**
+ * Before any machine is changed. @returns with their roles; undefined if the user does not agree
+ * @throws UsageError
+ */
 async function agreeOnRoles(
   args: InitArgs,
   inspected: readonly Inspected[],

@@ -38,7 +38,10 @@ export async function gatherFacts(access: HostAccess, pool: Pool): Promise<Found
   };
 }
 
-/** Reads a prepared machine as every later command will, which also proves that the key and sudo work. @throws Error */
+/**
+ * Reads a prepared machine as every later command will, which also proves that the key and sudo
+ * work. @throws Error
+ */
 export async function survey(
   { host, access, facts }: Inspected,
   pool: Pool,
@@ -60,7 +63,10 @@ export async function survey(
   return found;
 }
 
-/** What the user specified takes precedence. A storage host uses all its empty disks if none is named. */
+/**
+ * What the user specified takes precedence. A storage host uses all its empty disks if none is
+ * named.
+ */
 export function completed(machine: NewHost, found: Found): NewHost {
   const takesAll = machine.roles.includes("storage") && machine.disks.length === 0;
   const { architecture, memory, emptyDisks } = found;

@@ -11,8 +11,8 @@ import { UsageError } from "../command-line";
 import { type CommandContext, onTerminal } from "../run";
 
 /**
- * One login by the user's own `ssh`, which knows passwords, FIDO keys and everything in its configuration. It, sudo and su read
- * passwords from the terminal, so Croft never has them.
+ * One login by the user's own `ssh`, which knows passwords, FIDO keys and everything in its
+ * configuration. It, sudo and su read passwords from the terminal, so Croft never has them.
  */
 export class SystemSsh {
   /** Not in TMPDIR, which on macOS is too long for the path of a socket. */
@@ -53,12 +53,17 @@ export class SystemSsh {
     ];
   }
 
-  /** Runs a script as the user. @param doing for the error @returns its output @throws UsageError */
+  /**
+   * Runs a script as the user. @param doing for the error @returns its output @throws UsageError
+   */
   read(doing: string, script: string): Promise<string> {
     return this.run(doing, "sh", script, false);
   }
 
-  /** Runs a script on the terminal. @param shell a command that takes `-c`, such as `sudo sh` @throws UsageError */
+  /**
+   * Runs a script on the terminal. @param shell a command that takes `-c`, such as `sudo sh`
+   * @throws UsageError
+   */
   async interact(doing: string, shell: string, script: string): Promise<void> {
     await this.run(doing, shell, script, this.context.ask !== undefined);
   }
@@ -76,7 +81,8 @@ export class SystemSsh {
     script: string,
     isInteractive: boolean,
   ): Promise<string> {
-    // The standard input is for passwords, and every login shell leaves Base64 in single quotes alone.
+    // The standard input is for passwords, and every login shell leaves Base64 in single quotes
+    // alone.
     const line = `${shell} -c 'eval "$(echo ${Buffer.from(script).toString("base64")} | base64 -d)"'`;
     return onTerminal(this.context, async () => {
       const child = spawn(

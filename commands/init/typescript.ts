@@ -42,7 +42,10 @@ const compilerOptions = {
   types: ["node"],
 };
 
-/** Pulumi's packages come with Croft. Listed in the project too, they would be installed twice after an upgrade of Croft. */
+/**
+ * Pulumi's packages come with Croft. Listed in the project too, they would be installed twice after
+ * an upgrade of Croft.
+ */
 const tools = ["@types/node", "typescript"];
 
 interface Manifest {
@@ -59,7 +62,10 @@ function textAt(folder: string, path: string): string | undefined {
   return existsSync(file) ? readFileSync(file, "utf8") : undefined;
 }
 
-/** @param croft folder of the running Croft @throws Error if the switch would discard code that `init` has not written */
+/**
+ * @param croft folder of the running Croft
+ * @throws Error if the switch would discard code that `init` has not written
+ */
 export function refuseOwnProgram(project: string, croft: string): void {
   if (realpathSync(project) === realpathSync(croft))
     throw new Error(
@@ -107,7 +113,8 @@ function withTools(text: string, crofts: string): string {
   const { dependencies, devDependencies, main, scripts } = manifest;
   const versions = (JSON.parse(crofts) as Manifest).devDependencies!;
   const missing = tools.filter((name) => !(dependencies?.[name] ?? devDependencies?.[name]));
-  // `npm init` writes this `main`, and Pulumi would look for that file. It also writes a `test` that only fails.
+  // `npm init` writes this `main`, and Pulumi would look for that file. It also writes a `test`
+  // that only fails.
   const hasTest = !(scripts?.["test"] ?? "no test specified").includes("no test specified");
   if (missing.length === 0 && main !== "index.js" && hasTest) return text;
   return json({

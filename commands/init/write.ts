@@ -22,7 +22,10 @@ export interface NewSite {
   readonly machines: readonly NewHost[];
   /** Whether the program is to be an index.ts. */
   readonly typescript: boolean;
-  /** The backups of a complete site. @default absent: a minimal one, without DNS, volumes, start page and backend */
+  /**
+   * The backups of a complete site.
+   * @default absent: a minimal one, without DNS, volumes, start page and backend
+   */
   readonly complete?: BackupChoice;
   /** @default absent: it has no monitoring, unless a machine has that role */
   readonly receiver?: AlertChoice | undefined;
@@ -78,7 +81,10 @@ export function writeSite(args: NewSite, project: string, croft: string): string
   return write(filesToWrite(args, project, croft), args.typescript, project, croft);
 }
 
-/** Writes what is missing around an inventory that exists. @returns the paths, relative to the project */
+/**
+ * Writes what is missing around an inventory that exists.
+ * @returns the paths, relative to the project
+ */
 export function completeProject(
   { site, typescript }: Pick<NewSite, "site" | "typescript">,
   project: string,
@@ -107,7 +113,9 @@ function write(
   return [...all].filter((path) => path !== "index.js");
 }
 
-/** The dependency that Croft was installed from: a version, a URL or a file. @param croft its folder */
+/**
+ * The dependency that Croft was installed from: a version, a URL or a file. @param croft its folder
+ */
 export function sourceOf(croft: string): string {
   const modules = dirname(croft);
   const uninstalled = new Error(

@@ -33,7 +33,10 @@ export interface Locked {
   readonly isComplete: boolean;
 }
 
-/** Brings a lock file and the project's charts in line with the inventories of all stacks. @throws UsageError if that file has faults */
+/**
+ * Brings a lock file and the project's charts in line with the inventories of all stacks.
+ * @throws UsageError if that file has faults
+ */
 export async function lockProject(
   file: string,
   workspace: Workspace,
@@ -81,7 +84,8 @@ export async function lockProject(
   const needed = inventoriesOf(project).flatMap(({ inventory }) =>
     neededRows(inventory).map(rowKey),
   );
-  // These are locked in advance where possible, so that another layer or architecture needs no new hashes.
+  // These are locked in advance where possible, so that another layer or architecture needs no new
+  // hashes.
   const unused = wanted.map(rowKey).filter((key) => !needed.includes(key));
   const isNeeded = (line: string) => !unused.some((key) => line.startsWith(`${key}: `));
   return {

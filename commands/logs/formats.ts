@@ -13,7 +13,10 @@ function nanoseconds(rfc3339: string): bigint {
   return BigInt(Date.parse(`${seconds}${zone}`)) * 1_000_000n + BigInt(fraction.padEnd(9, "0"));
 }
 
-/** VictoriaLogs' JSON lines. vlagent has split a container's line in JSON or klog's format into fields, which follow the message. */
+/**
+ * VictoriaLogs' JSON lines. vlagent has split a container's line in JSON or klog's format into
+ * fields, which follow the message.
+ */
 export function parseCollected(text: string): LogLine[] {
   return rows(text).map((row) => {
     const fields = JSON.parse(row) as Record<string, string>;
@@ -29,7 +32,10 @@ export function parseCollected(text: string): LogLine[] {
   });
 }
 
-/** @see systemd.io, "Journal JSON Format": a message that is not printable UTF-8 is an array of bytes */
+/**
+ * @see systemd.io, "Journal JSON Format": a message that is not printable UTF-8 is an array of
+ * bytes
+ */
 export function parseJournal(text: string): LogLine[] {
   return rows(text)
     .reverse()
@@ -47,7 +53,10 @@ export function parseJournal(text: string): LogLine[] {
     });
 }
 
-/** "./NAMESPACE_POD_UID/CONTAINER/0.log TIME STREAM TAG TEXT". With the tag P, the line continues in the stream's next row. */
+/**
+ * "./NAMESPACE_POD_UID/CONTAINER/0.log TIME STREAM TAG TEXT". With the tag P, the line continues in
+ * the stream's next row.
+ */
 export function parsePodFiles(text: string): LogLine[] {
   const begun = new Map<string, string>();
   return rows(text).flatMap((row) => {

@@ -19,7 +19,10 @@ export interface Source {
   readonly lagSeconds: number;
 }
 
-/** @param name of a host, a release or "RELEASE/CONTAINER", or with "release/" or "host/" in front @throws UsageError */
+/**
+ * @param name of a host, a release or "RELEASE/CONTAINER", or with "release/" or "host/" in front
+ * @throws UsageError
+ */
 function subjectOf(
   site: Site,
   name: string,
@@ -48,7 +51,8 @@ function subjectOf(
 }
 
 /**
- * Where to read the logs of a release or a host: in VictoriaLogs if the site has it, or else on the hosts that wrote them.
+ * Where to read the logs of a release or a host: in VictoriaLogs if the site has it, or else on the
+ * hosts that wrote them.
  * @param direct read the hosts in any case
  * @throws UsageError
  */

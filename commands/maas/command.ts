@@ -60,7 +60,8 @@ export const maasCommand: Command<MaasArgs> = {
 };
 
 /**
- * The site of an inventory that may still lack roles and host keys, since MaaS is about to give them.
+ * The site of an inventory that may still lack roles and host keys, since MaaS is about to give
+ * them.
  * @throws InventoryError with what is wrong in its section `maas`; Error if it has none
  */
 export function maasSiteOf(texts: Texts): MaasSite {
@@ -72,7 +73,10 @@ export function maasSiteOf(texts: Texts): MaasSite {
   return { name: draft.inventory.site ?? "", maas: facts, hosts: draft.hosts };
 }
 
-/** An overlay that moves hosts removes `maas`, so that a twin cannot release the real machines that it copies. */
+/**
+ * An overlay that moves hosts removes `maas`, so that a twin cannot release the real machines that
+ * it copies.
+ */
 function missingSectionReason({ inventory, readIncluded = noIncludes }: Texts): string {
   return valueAt(examine(layers, { inventory, readIncluded }).source.value, ["maas"]) === undefined
     ? `${inventory.file} has no section \`maas\`; add it with the \`url\` of MaaS`

@@ -8,7 +8,8 @@ export interface HostKey {
 }
 
 /**
- * A new SSH host key for a machine that is about to be installed, so that nobody has to trust whoever answers first.
+ * A new SSH host key for a machine that is about to be installed, so that nobody has to trust
+ * whoever answers first.
  * @see cloudinit.readthedocs.io, module "SSH"
  */
 export function makeHostKey(): HostKey {

@@ -29,7 +29,9 @@ export interface MaasContext extends Dialogue {
   readonly site: MaasSite;
   readonly client: Pick<MaasClient, "machines" | "allocate" | "deploy" | "release">;
   readonly makeHostKey: () => HostKey;
-  /** Writes one field of a host into the inventory. @param written the value, as YAML on one line */
+  /**
+   * Writes one field of a host into the inventory. @param written the value, as YAML on one line
+   */
   readonly write: (host: string, field: string, value: unknown) => void;
   /** `pulumi up`. @returns whether it succeeded */
   readonly converge: () => Promise<boolean>;
@@ -99,7 +101,8 @@ async function deploy(known: readonly Known[], context: MaasContext): Promise<bo
   return forEach(known, context, async ({ host, machine }) => {
     await makeDeployable(machine, context);
     const { pinned, userData } = context.makeHostKey();
-    // Written first: MaaS installs the key even if its response is lost, and the key would then be unknown.
+    // Written first: MaaS installs the key even if its response is lost, and the key would then be
+    // unknown.
     context.write(host.name, "hostKey", pinned);
     await context.client.deploy(machine.system_id, context.site.maas.ubuntu, userData);
     context.say(`${host.name}: MaaS installs Ubuntu's ${context.site.maas.ubuntu}`);
@@ -108,7 +111,10 @@ async function deploy(known: readonly Known[], context: MaasContext): Promise<bo
   });
 }
 
-/** @throws Error for a machine that MaaS would refuse: it may still be installed, so its host key must stay pinned */
+/**
+ * @throws Error for a machine that MaaS would refuse: it may still be installed, so its host key
+ * must stay pinned
+ */
 async function makeDeployable(machine: MaasMachine, context: MaasContext): Promise<void> {
   const { system_id: id, status_name: status } = machine;
   if (["Ready", "Allocated"].includes(status)) return;
@@ -172,7 +178,10 @@ async function forEach(
   return (await Promise.all(done)).every(Boolean);
 }
 
-/** Polls until a machine has the wanted status. @throws Error if MaaS reports a failure, or after an hour */
+/**
+ * Polls until a machine has the wanted status.
+ * @throws Error if MaaS reports a failure, or after an hour
+ */
 async function becomes(
   wanted: string,
   { system_id: id }: MaasMachine,

@@ -35,11 +35,17 @@ import { dataPlacesIn, exportState } from "../stack-state";
 
 /** Pulumi, limited to some releases and to what records where their volumes are. */
 export interface Engine {
-  /** Checks that `apply` would not upgrade the release. @returns what pulls its images @throws UsageError */
+  /**
+   * Checks that `apply` would not upgrade the release. @returns what pulls its images
+   * @throws UsageError
+   */
   check(release: Release): Promise<() => Promise<void>>;
   /** @throws UsageError if another run of Pulumi has locked the stack */
   requireUnlocked(): Promise<void>;
-  /** Checks that nothing but the move itself keeps `apply` from running. @returns the preview @throws UsageError */
+  /**
+   * Checks that nothing but the move itself keeps `apply` from running. @returns the preview
+   * @throws UsageError
+   */
   preview(releases: readonly string[]): Promise<string>;
   /** @throws Error with Pulumi's output */
   apply(releases: readonly string[]): Promise<void>;
@@ -55,8 +61,9 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
       `${output}\nNothing was changed, since \`pulumi up\` would fail after the move.`,
     );
   /**
-   * One at a time, Helm would wait in vain for a release that needs another stopped one, and does not say so in `after`. But a parallel
-   * run with targets can invalidate the state if that has undeclared resources.
+   * One at a time, Helm would wait in vain for a release that needs another stopped one, and does
+   * not say so in `after`. But a parallel run with targets can invalidate the state if that has
+   * undeclared resources.
    */
   let isParallel = false;
   const deletesNothing = async () => {
@@ -116,7 +123,8 @@ export function engineOf(stack: string, context: CommandContext & SiteContext): 
 }
 
 /**
- * Checks that the `pulumi up` of a move is no upgrade, whose backup would look for the data in their old place.
+ * Checks that the `pulumi up` of a move is no upgrade, whose backup would look for the data in
+ * their old place.
  * @returns what pulls the release's images on the nodes where it will run
  * @throws UsageError
  */

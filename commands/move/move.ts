@@ -48,7 +48,8 @@ export async function move(
   const { stack, yes } = args;
   const { say } = context;
   const { moves, leftShared } = await findMoves(stack, context);
-  // It plans again with each Lease, since the operation that it has waited for may have changed the folders.
+  // It plans again with each Lease, since the operation that it has waited for may have changed the
+  // folders.
   const next = moves.find(
     ({ release }) => !leased.some((candidate) => candidate.release === release),
   )?.release;
@@ -196,7 +197,10 @@ async function copyRest(copies: readonly Copy[], pool: Pool, context: Context): 
   }
 }
 
-/** The source keeps its `data` until the destination has all of them, so an interruption never leaves a volume without. */
+/**
+ * The source keeps its `data` until the destination has all of them, so an interruption never
+ * leaves a volume without.
+ */
 async function switchOver(moves: readonly Move[], context: Context): Promise<void> {
   for (const move of moves) {
     if (move.from !== undefined) await step("accept_copy", move, move.to, context);

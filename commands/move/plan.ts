@@ -35,7 +35,8 @@ export function isSettled({ claim, to }: Volume, folders: Folders): boolean {
 /**
  * What is left to do for a volume, however far an earlier run has come. Undefined if nothing is.
  * @param current where the cluster's pods mount it; undefined if they do not
- * @throws UsageError if its data are out of reach, or if it is not certain which copy is the right one
+ * @throws UsageError if its data are out of reach, or if it is not certain which copy is the right
+ * one
  */
 export function planMove(
   volume: Volume,

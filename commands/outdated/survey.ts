@@ -45,8 +45,8 @@ export function platformOf({
 }
 
 /**
- * One finding for each subject, in their order. Hosts are asked in parallel, so that a slow one delays no other, and each gets
- * one request at a time, to stay below its rate limit.
+ * One finding for each subject, in their order. Hosts are asked in parallel, so that a slow one
+ * delays no other, and each gets one request at a time, to stay below its rate limit.
  */
 export function survey(
   subjects: readonly Subject[],

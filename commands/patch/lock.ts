@@ -8,8 +8,9 @@ import { hostScript, TAKEN } from "./scripts";
 const WEEK_SECONDS = 7 * 24 * 60 * 60;
 
 /**
- * Keeps other runs away, from any workstation. It is on all hosts, since each of them restarts. On a host it is work that never
- * ends, so a killed run's lock goes like any abandoned work (provider/ssh/unit.ts), and nobody has to remove it.
+ * Keeps other runs away, from any workstation. It is on all hosts, since each of them restarts. On
+ * a host it is work that never ends, so a killed run's lock goes like any abandoned work
+ * (provider/ssh/unit.ts), and nobody has to remove it.
  */
 export class Lock {
   /** What ends it, by host name. */
@@ -20,7 +21,10 @@ export class Lock {
     private readonly hosts: readonly HostAccess[],
   ) {}
 
-  /** Takes it wherever this run does not have it. @throws UsageError if another run has it; UnreachableError */
+  /**
+   * Takes it wherever this run does not have it.
+   * @throws UsageError if another run has it; UnreachableError
+   */
   async take(): Promise<void> {
     // In order, so that of two runs that start together one wins.
     for (const access of this.hosts) if (!this.held.has(access.host)) await this.takeOn(access);

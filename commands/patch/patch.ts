@@ -121,7 +121,10 @@ function renderRemarks(survey: Survey, security: boolean): string[] {
   ].flatMap((text) => (text ? [`${host.name}: ${text}`] : []));
 }
 
-/** What is shown before the question. Hosts of a class mostly get the same updates, which are listed once. */
+/**
+ * What is shown before the question. Hosts of a class mostly get the same updates, which are listed
+ * once.
+ */
 function renderTurns(turns: readonly Turn[]): string[] {
   const lines = turns.flatMap((turn, n) => {
     const first = turns.find((other) => listOf(other).join() === listOf(turn).join())!;

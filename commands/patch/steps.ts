@@ -22,7 +22,10 @@ export interface Steps {
   /** Makes sure that no other run is at work. */
   lock(): Promise<void>;
   survey(host: Host, security: boolean): Promise<Survey>;
-  /** @param leaving a host that is about to go down; the reasons against that are blocking problems too */
+  /**
+   * @param leaving a host that is about to go down; the reasons against that are blocking problems
+   * too
+   */
   problems(leaving?: Host): Promise<readonly HealthProblem[]>;
   /** @throws UsageError if its pods have data outside their volumes */
   refuseUnkept(host: Host): Promise<void>;

@@ -19,7 +19,10 @@ export interface Survey {
   readonly restart: readonly string[];
   /** Why a package list could not be read. @default absent: all were */
   readonly stale?: string;
-  /** An earlier run has not finished its turn, before which these things were degraded. @default absent: none has begun */
+  /**
+   * An earlier run has not finished its turn, before which these things were degraded.
+   * @default absent: none has begun
+   */
   readonly unfinished?: readonly string[];
 }
 

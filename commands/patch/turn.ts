@@ -14,10 +14,16 @@ export interface TurnContext extends Pick<Dialogue, "say"> {
 const POLL_SECONDS = 4;
 /** A wait says what it is for at most this often. */
 const PROGRESS_SECONDS = 30;
-/** For pods that have moved. One may need another that can run only on the drained node, so the turn goes on after this. */
+/**
+ * For pods that have moved. One may need another that can run only on the drained node, so the turn
+ * goes on after this.
+ */
 const MOVE_SECONDS = 120;
 
-/** Takes a host out of a healthy site, and ends when that is healthy again. @throws Error at the first step that fails */
+/**
+ * Takes a host out of a healthy site, and ends when that is healthy again.
+ * @throws Error at the first step that fails
+ */
 export async function takeTurn(turn: Turn, context: TurnContext): Promise<void> {
   const { host, updates } = turn;
   const { steps } = context;
@@ -44,7 +50,8 @@ export async function takeTurn(turn: Turn, context: TurnContext): Promise<void> 
     if (restart.length > 0) reasons = restart;
   }
   if (reasons.length > 0) {
-    // An update can take an hour, in which another host may have failed. Its own daemons may need the restart.
+    // An update can take an hour, in which another host may have failed. Its own daemons may need
+    // the restart.
     await untilHealthy((problem) => isBlocking(problem) && !isOwn(problem, host), context, host);
     await steps.refuseUnkept(host);
     say(`restarting (${reasons.join("; ")})`);
@@ -57,7 +64,10 @@ export async function takeTurn(turn: Turn, context: TurnContext): Promise<void> 
 const isOwn = ({ text }: HealthProblem, { name }: Host) =>
   text.startsWith(`${name}:`) || text.endsWith(` on ${name}`);
 
-/** Puts a host back to work, however far its turn has come. @param degraded what did not work before it either */
+/**
+ * Puts a host back to work, however far its turn has come.
+ * @param degraded what did not work before it either
+ */
 export async function finishTurn(
   host: Host,
   degraded: readonly string[],
@@ -87,7 +97,8 @@ async function drain(turn: Turn, degraded: readonly string[], context: TurnConte
       cause: error,
     });
   }
-  // The other pods of a paused release may need the one that cannot move, and waiting for them would only prolong the pause.
+  // The other pods of a paused release may need the one that cannot move, and waiting for them
+  // would only prolong the pause.
   const isPaused = (text: string) =>
     paused.some((release) => text.startsWith(`pod ${release.namespace}/`));
   const isMoving = ({ severity, text }: HealthProblem) =>
@@ -118,7 +129,9 @@ async function untilHealthy(
   throw new Error([head, ...left].join("\n  "));
 }
 
-/** Polls until no problem counts, or the timeout has passed. @returns all problems of the last poll */
+/**
+ * Polls until no problem counts, or the timeout has passed. @returns all problems of the last poll
+ */
 async function waitOut(
   counts: (problem: HealthProblem) => boolean,
   seconds: number,

@@ -71,7 +71,9 @@ export function planPeer(args: PeerArgs, outputs: Outputs): PeerPlan {
   };
 }
 
-/** The stack output lacks the line, since `wg-quick` fails with it on a machine without resolvconf. */
+/**
+ * The stack output lacks the line, since `wg-quick` fails with it on a machine without resolvconf.
+ */
 function withDns(configuration: string, resolver: readonly string[]): string {
   return configuration.replace(/^Address = .*\n/m, `$&DNS = ${resolver.join(", ")}\n`);
 }

@@ -13,7 +13,10 @@ export interface Card {
   readonly offline: boolean;
   /** What it is and what runs on it, a line each. */
   readonly lines: readonly string[];
-  /** TCP ports that anybody on the internet can reach. @default absent: none, since it does not face the internet */
+  /**
+   * TCP ports that anybody on the internet can reach.
+   * @default absent: none, since it does not face the internet
+   */
   readonly open?: readonly number[];
 }
 

@@ -82,7 +82,9 @@ export const powerCommand: Command<PowerArgs> = {
 /** Monitors need a while after their hosts have started. */
 const TIMEOUT_SECONDS = 600;
 
-/** Makes Ceph leave all data where they are, or no longer. `pulumi up` takes the flags away as well. */
+/**
+ * Makes Ceph leave all data where they are, or no longer. `pulumi up` takes the flags away as well.
+ */
 export async function holdData(hold: boolean, { site, session }: SiteContext): Promise<void> {
   const members = withRole(site, "storage").map(accessOf);
   if (!hold) await until(session, members, TIMEOUT_SECONDS, () => undefined);

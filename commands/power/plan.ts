@@ -6,13 +6,18 @@ export type Step =
   | { readonly act: "shut down" | "switch on"; readonly hosts: readonly Host[] }
   /** Pods move to other nodes, or may come back. */
   | { readonly act: "drain" | "admit pods to"; readonly hosts: readonly Host[] }
-  /** Containers need the shared storage to stop cleanly, and mounts to be unmounted, also on hosts that go off after it. */
+  /**
+   * Containers need the shared storage to stop cleanly, and mounts to be unmounted, also on hosts
+   * that go off after it.
+   */
   | { readonly act: "settle"; readonly hosts: readonly Host[] }
   /** Ceph leaves all data where they are, although disks are missing; or no longer. */
   | { readonly act: "hold data" | "release data" }
   | { readonly act: "await site" };
 
-/** Switches hosts off that are on. @param entireSite the site is to end, so pods have nowhere to go */
+/**
+ * Switches hosts off that are on. @param entireSite the site is to end, so pods have nowhere to go
+ */
 export function planOff(site: Site, hosts: readonly Host[], entireSite: boolean): Step[] {
   const stages = stagesOf(site, hosts);
   const stored = stages.findIndex((stage) => stage.some((host) => servesData(site, host)));

@@ -42,7 +42,8 @@ export async function power(args: PowerArgs, context: PowerContext): Promise<boo
 }
 
 /**
- * Those that are named, or the entire site: what is not at home stays on, and what is declared offline stays off.
+ * Those that are named, or the entire site: what is not at home stays on, and what is declared
+ * offline stays off.
  * @throws UsageError if there is no such host
  */
 function chosen({ act, hosts: wanted }: PowerArgs, { hosts }: Site): readonly Host[] {

@@ -63,8 +63,9 @@ const isAwaited = (problem: HealthProblem) =>
   problem.topic === "pages" || (problem.topic === "cluster" && isBlocking(problem));
 
 /**
- * One answer does not show that a web app is back: its Service may still lead to other pods that are starting. A pod that never
- * becomes ready is no failure of this command, so it is waited for only this long.
+ * One answer does not show that a web app is back: its Service may still lead to other pods that
+ * are starting. A pod that never becomes ready is no failure of this command, so it is waited for
+ * only this long.
  */
 const STARTING_POLLS = 20;
 

@@ -59,7 +59,8 @@ export async function logIn(
 }
 
 /**
- * The lost workstation's keys in an authorized_keys: those that only it had, and those that this workstation has too.
+ * The lost workstation's keys in an authorized_keys: those that only it had, and those that this
+ * workstation has too.
  * @param former undefined if they are unknown, and so recognised by the comment that `init` writes
  */
 export function formerKeysIn(
@@ -76,7 +77,10 @@ export function formerKeysIn(
   };
 }
 
-/** Reads the keys of all hosts first, which proves that the new key and sudo work on each. @throws UnreachableError */
+/**
+ * Reads the keys of all hosts first, which proves that the new key and sudo work on each.
+ * @throws UnreachableError
+ */
 export function offerToRemoveKeys(
   hosts: readonly HostAccess[],
   former: readonly string[] | undefined,

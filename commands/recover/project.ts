@@ -27,13 +27,19 @@ import { ensurePulumi } from "../up/cli";
 import { ensureBackend } from "../up/stack";
 import { unpackProject } from "./unpack";
 
-/** Has the files of the backup until the user agrees, then while they are put in place, and then until all hosts have the new key. */
+/**
+ * Has the files of the backup until the user agrees, then while they are put in place, and then
+ * until all hosts have the new key.
+ */
 const reviewing = (project: string) => join(project, "restored/review");
 const unpacking = (project: string) => join(project, "restored/unpacking");
 const recovering = (project: string) => join(project, "restored/recovering");
 const installedMark = (project: string) => join(recovering(project), "installed");
 
-/** The stack whose files an interrupted run has written. @throws UsageError if the folder has another project */
+/**
+ * The stack whose files an interrupted run has written.
+ * @throws UsageError if the folder has another project
+ */
 export function unfinishedStack(project: string): string | undefined {
   if (existsSync(recovering(project))) return stacksOf(recovering(project))[0];
   if (existsSync(join(project, "Pulumi.yaml")) && !existsSync(unpacking(project)))
@@ -43,7 +49,9 @@ export function unfinishedStack(project: string): string | undefined {
   return undefined;
 }
 
-/** Lists the files, asks, and writes them. @returns the stack; undefined if the user does not agree */
+/**
+ * Lists the files, asks, and writes them. @returns the stack; undefined if the user does not agree
+ */
 export async function writeProject(
   saved: SavedState,
   yes: boolean,
@@ -108,7 +116,10 @@ function croftSource(project: string, running: string, say: CommandContext["say"
   return `croft@${running}`;
 }
 
-/** A backend that has outlived the workstation keeps its state, which may be newer. @throws UsageError */
+/**
+ * A backend that has outlived the workstation keeps its state, which may be newer.
+ * @throws UsageError
+ */
 export async function importState(stack: string, context: CommandContext): Promise<void> {
   await ensurePulumi(context);
   ensureBackend(context);
@@ -136,7 +147,10 @@ export function formerKeys(project: string): string[] | undefined {
   return existsSync(file) ? rows(readFileSync(file, "utf8")) : undefined;
 }
 
-/** This may replace the code that is running, so only the project's own Croft may do more than print afterwards. @throws UsageError */
+/**
+ * This may replace the code that is running, so only the project's own Croft may do more than print
+ * afterwards. @throws UsageError
+ */
 export function installPackages({ project, env, say }: CommandContext): void {
   say("Installing the project's packages.");
   const croft = rows(readFileSync(join(recovering(project), "croft-source"), "utf8"));
@@ -162,7 +176,10 @@ export function installPackages({ project, env, say }: CommandContext): void {
 export const awaitsPackages = (project: string, stack: string): boolean =>
   includedBy(project, stack).some(isTypeScript) && !existsSync(installedMark(project));
 
-/** Only the Croft that the project names can read all of its inventory. @returns whether its command has succeeded */
+/**
+ * Only the Croft that the project names can read all of its inventory.
+ * @returns whether its command has succeeded
+ */
 export async function runOwnCroft(
   stack: string,
   line: readonly string[],

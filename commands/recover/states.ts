@@ -72,7 +72,9 @@ export async function fetchState(
   });
 }
 
-/** Any repository may have it, since another host saves the state while the usual one is offline. */
+/**
+ * Any repository may have it, since another host saves the state while the usual one is offline.
+ */
 async function newestIn(
   repositories: readonly string[],
   at: string | undefined,

@@ -1,4 +1,6 @@
-/** Writes the project of a backup into a folder, and nothing outside it, whatever the backup says. */
+/**
+ * Writes the project of a backup into a folder, and nothing outside it, whatever the backup says.
+ */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { extract, type ReadEntry } from "tar";
@@ -11,7 +13,10 @@ import type { SavedState } from "../restore/saved-state";
 const isInProject = (path: string) =>
   !/^(\/|(\.\.|node_modules)(\/|$))/i.test(posix.normalize(path));
 
-/** node-tar extracts nothing through a link. A ".." after a name could leave the folder by way of another link. */
+/**
+ * node-tar extracts nothing through a link. A ".." after a name could leave the folder by way of
+ * another link.
+ */
 function staysInProject({ path, type, linkpath = "" }: ReadEntry): boolean {
   if (!isInProject(path)) return false;
   if (type !== "SymbolicLink") return true;
@@ -43,7 +48,8 @@ export function unpackProject(
   };
   const archive = files.get("project.tar");
   if (archive) extract({ cwd: folder, sync: true, preserveOwner: false, filter }).end(archive);
-  // An older backup has no program, and that of a site in a clone of Croft has the clone's settings.
+  // An older backup has no program, and that of a site in a clone of Croft has the clone's
+  // settings.
   if (!archive || !("croft" in dependenciesOf(folder)))
     for (const [path, text] of Object.entries(projectFiles(running))) write(path, text);
 

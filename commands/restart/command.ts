@@ -26,7 +26,9 @@ interface RestartArgs {
   readonly release: string;
 }
 
-/** @returns whether the release is ready afterwards @throws UsageError before anything is stopped */
+/**
+ * @returns whether the release is ready afterwards @throws UsageError before anything is stopped
+ */
 export async function restart(
   { stack, release: name }: RestartArgs,
   context: SiteContext,

@@ -27,7 +27,10 @@ const STOP = script("stop_control_plane");
 const START = script("start_cluster");
 const RESTART = script("restart_watchers");
 
-/** Restores the cluster on the one control plane that has its snapshot. `pulumi up` then rejoins the others. */
+/**
+ * Restores the cluster on the one control plane that has its snapshot. `pulumi up` then rejoins the
+ * others.
+ */
 export async function restoreCluster(
   { stack, at, yes }: { readonly stack: string; readonly at?: string; readonly yes: boolean },
   plans: readonly HostBackupPlan[],

@@ -58,7 +58,10 @@ export async function listCopies(stack: string, context: SiteContext): Promise<C
   return copies.filter(({ host }) => /^[a-z0-9][a-z0-9-]*$/.test(host));
 }
 
-/** Downloads a copy of each host's repository to a folder beside the present ones. @throws UsageError */
+/**
+ * Downloads a copy of each host's repository to a folder beside the present ones.
+ * @throws UsageError
+ */
 export async function fetchCopy(
   { stack, at, yes }: { readonly stack: string; readonly at?: string; readonly yes: boolean },
   context: SiteContext,
@@ -106,7 +109,10 @@ async function report({ host }: CopyPlan, copy: Copy, partial: string, context: 
     context.say(bytes < copy.bytes ? `  ${size(bytes)} of ${size(copy.bytes)}` : "  verifying it");
 }
 
-/** A former control plane has backups of releases. Its copy comes last, since it may have an older passphrase. */
+/**
+ * A former control plane has backups of releases. Its copy comes last, since it may have an older
+ * passphrase.
+ */
 const ownersOf = ({ sources }: CopyPlan, all: readonly Copy[]) => [
   ...new Set([...sources.map(({ name }) => name), ...all.map(({ host }) => host)]),
 ];
@@ -121,7 +127,10 @@ export const chooseCopies = (plan: CopyPlan, all: readonly Copy[], at?: string):
       ) ?? [],
   );
 
-/** A rebuilt site may have copied its new, nearly empty repositories already, so it names the others. */
+/**
+ * A rebuilt site may have copied its new, nearly empty repositories already, so it names the
+ * others.
+ */
 function describeChoice(
   plan: CopyPlan,
   all: readonly Copy[],
@@ -139,7 +148,9 @@ function describeChoice(
   }
 }
 
-/** The same context, in which the downloaded copies are the site's repositories. @throws UsageError */
+/**
+ * The same context, in which the downloaded copies are the site's repositories. @throws UsageError
+ */
 export async function withFetchedCopy(stack: string, context: SiteContext): Promise<SiteContext> {
   const { restored, hasAny } = await openCopy(stack, context);
   if (!hasAny)
@@ -151,7 +162,10 @@ export async function withFetchedCopy(stack: string, context: SiteContext): Prom
   return { ...context, site: { ...context.site, backups: { ...backups, to } } };
 }
 
-/** The backups of the state in the bucket. The host needs nothing but Borg and rclone. @throws UsageError */
+/**
+ * The backups of the state in the bucket. The host needs nothing but Borg and rclone.
+ * @throws UsageError
+ */
 export async function openCopiedStates(stack: string, context: SiteContext): Promise<StateSource> {
   const { plan, run, isSetUp } = await openCopy(stack, context);
   const secrets = isSetUp

@@ -67,7 +67,10 @@ export async function refusePartOfDatabase(
     );
 }
 
-/** Why PostgreSQL would not find its data in these volumes of a backup: each major version has a folder of its own. */
+/**
+ * Why PostgreSQL would not find its data in these volumes of a backup: each major version has a
+ * folder of its own.
+ */
 export function otherMajorProblem(
   { name: release, programs = [] }: Release,
   { versions, time }: OpenBackup,

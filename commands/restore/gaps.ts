@@ -1,4 +1,7 @@
-/** What a backup cannot give back: files that it could not read, and files that are damaged in the repository. */
+/**
+ * What a backup cannot give back: files that it could not read, and files that are damaged in the
+ * repository.
+ */
 import { counted } from "../../components/common/units";
 import type { Selection } from "../../components/data/recovery/contents";
 import { discard, type Restored } from "../../components/data/recovery/restore";

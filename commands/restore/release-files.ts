@@ -30,7 +30,10 @@ export async function listFiles(args: ReleaseArgs, context: SiteContext): Promis
   return true;
 }
 
-/** Copies a part of a backup into a folder. This needs no cluster, and replaces nothing. @throws UsageError */
+/**
+ * Copies a part of a backup into a folder. This needs no cluster, and replaces nothing.
+ * @throws UsageError
+ */
 export async function restoreElsewhere(
   args: ReleaseArgs & { path: string; to: string },
   context: SiteContext,

@@ -175,7 +175,10 @@ async function requireDeclared(args: ReleaseArgs, context: SiteContext): Promise
   );
 }
 
-/** Unpacks a backup next to a release's volumes, and stops the release only to swap them. @throws UsageError */
+/**
+ * Unpacks a backup next to a release's volumes, and stops the release only to swap them.
+ * @throws UsageError
+ */
 export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Promise<boolean> {
   await requireDeclared(args, outer);
   const release = releaseNamed(outer.site, args.release);

@@ -33,7 +33,10 @@ export interface RestoreArgs extends RepositoryChoice {
   readonly stack: string;
   /** @default absent: list the backups of all hosts */
   readonly host?: string;
-  /** The file or folder to restore. @default absent: list the host's backups, or restore the whole release */
+  /**
+   * The file or folder to restore.
+   * @default absent: list the host's backups, or restore the whole release
+   */
   readonly path?: string;
   /** Prefix of the backup's time, as listed. @default absent: the newest */
   readonly at?: string;

@@ -18,7 +18,10 @@ export interface ListedState extends Archive {
 export interface StateSource {
   /** Oldest first. */
   readonly states: readonly ListedState[];
-  /** If it was typed. Every host has it, so it proves nothing, even if it is typed again for the stack. */
+  /**
+   * If it was typed. Every host has it, so it proves nothing, even if it is typed again for the
+   * stack.
+   */
   readonly backupPassphrase: string;
 }
 
@@ -34,7 +37,10 @@ export interface SavedState extends ListedState {
 /** Each is downloaded, and those of an older Croft all lack a proof. */
 const maxSearched = 20;
 
-/** The newest whose time starts with `at`, or an older one that the user prefers because it is verified. @throws UsageError */
+/**
+ * The newest whose time starts with `at`, or an older one that the user prefers because it is
+ * verified. @throws UsageError
+ */
 export async function chooseState(
   { states, backupPassphrase }: StateSource,
   at: string | undefined,
@@ -75,7 +81,10 @@ function doubtAbout({ files, isMismatch }: SavedState): string {
     : "it has no authentication, as with Croft 0.4.0 or older, without the stack's passphrase, or after an intruder has removed it";
 }
 
-/** Asks for the stack's passphrase when a state first needs it, and once more after the first mismatch. */
+/**
+ * Asks for the stack's passphrase when a state first needs it, and once more after the first
+ * mismatch.
+ */
 class Verifier {
   private readonly passphrases: string[];
 

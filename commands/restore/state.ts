@@ -23,8 +23,9 @@ const LIST = archiveScript("list_states");
 const FETCH = archiveScript("fetch_state");
 
 /**
- * Writes a stack's state into a folder of the project, and prints how to import it. Needs nothing from the state: the host
- * may have been reinstalled, as long as the folder with the backups or their copy survived.
+ * Writes a stack's state into a folder of the project, and prints how to import it. Needs nothing
+ * from the state: the host may have been reinstalled, as long as the folder with the backups or
+ * their copy survived.
  * @returns false if the state does not match its proof
  * @throws UsageError
  */

@@ -10,8 +10,9 @@ export interface PathChoice {
 }
 
 /**
- * The paths that a rollback restores, of those that are not `live`. They may have a database that the new version has converted, but other
- * software may write there too, so only the user can decide.
+ * The paths that a rollback restores, of those that are not `live`. They may have a database that
+ * the new version has converted, but other software may write there too, so only the user can
+ * decide.
  * @throws UsageError if nobody has decided, and nobody is asked
  */
 export async function pathsToRestore(

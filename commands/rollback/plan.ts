@@ -13,7 +13,8 @@ import { type Site, withRole } from "../../inventory/site";
 import { UsageError } from "../command-line";
 
 /**
- * The versions that a release is to run again. A container that is newer than the backup keeps its image.
+ * The versions that a release is to run again. A container that is newer than the backup keeps its
+ * image.
  * @param recorded by the backup @param declared by the inventory
  * @returns undefined if the backup does not record them
  * @throws UsageError with what the user has to write first
@@ -70,8 +71,8 @@ function editByHand(
 }
 
 /**
- * How an image of a backup is written. A tag that the lock file now has another digest for may be in use elsewhere, so the
- * inventory gets the digest.
+ * How an image of a backup is written. A tag that the lock file now has another digest for may be
+ * in use elsewhere, so the inventory gets the digest.
  * @returns with `isLocked`, whether the lock file needs no new rows
  */
 export function planImage(
@@ -88,7 +89,10 @@ export function planImage(
     : { image: exact, isLocked: isExactLocked };
 }
 
-/** Rows for the pinned images that a chart ran, if a `lock` has removed them since. The nodes have them only by their digest. */
+/**
+ * Rows for the pinned images that a chart ran, if a `lock` has removed them since. The nodes have
+ * them only by their digest.
+ */
 export function planChartPins(site: Site, recorded: Versions, sources: ArtifactSources): LockRow[] {
   const architectures = new Set(withRole(site, "worker").map(({ architecture }) => architecture));
   return Object.values(recorded)

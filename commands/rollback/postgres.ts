@@ -7,7 +7,10 @@ import { accessOf } from "../../provider/access";
 import type { SiteContext } from "../site";
 import type { NewLayout } from "../update/write-versions";
 
-/** The edits with which each PostgreSQL that goes back to another major version finds its restored data. */
+/**
+ * The edits with which each PostgreSQL that goes back to another major version finds its restored
+ * data.
+ */
 export async function restoredLayouts(
   release: Release,
   running: Versions,

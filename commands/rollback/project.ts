@@ -22,16 +22,22 @@ export interface Project {
   /** The versions that the inventory and the lock file declare. */
   declared(release: Release): Versions;
   /**
-   * Checks that the versions can be written and applied, and changes neither the inventory nor the site.
+   * Checks that the versions can be written and applied, and changes neither the inventory nor the
+   * site.
    * @param recorded by the backup, with the images that a chart ran
    * @throws UsageError
    */
   prepare(release: Release, versions: Versions, recorded: Versions): Promise<WriteVersions>;
   /** @throws UsageError if another run of Pulumi has locked the stack */
   requireUnlocked(): Promise<void>;
-  /** Runs `pulumi up` for the release, its Services and its network policies. @throws Error with Pulumi's output */
+  /**
+   * Runs `pulumi up` for the release, its Services and its network policies.
+   * @throws Error with Pulumi's output
+   */
   apply(release: Release): Promise<void>;
-  /** Likewise for its ingress routes and exposed ports, which it does not need in order to start. */
+  /**
+   * Likewise for its ingress routes and exposed ports, which it does not need in order to start.
+   */
   applyRoutes(release: Release): Promise<void>;
 }
 
@@ -84,7 +90,8 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
 
     async applyRoutes(release) {
       const routes = [...routeTargets(release), serverTarget(release)];
-      // The shared resources may have other pending edits, so they are left alone unless this release needs them.
+      // The shared resources may have other pending edits, so they are left alone unless this
+      // release needs them.
       if ((await preview(routes, ["--expect-no-changes"])).succeeded) return;
       say(`Updating the routes and ports of ${release.name}.`);
       const { succeeded, output } = await up([...routes, ...routerTargets]);

@@ -55,8 +55,9 @@ export interface RollbackArgs extends RepositoryChoice, PathChoice {
 }
 
 /**
- * Brings back the versions and the data of one backup. The release stays stopped from before its data are exchanged until Helm
- * has the old versions, so neither version ever runs on the other's data.
+ * Brings back the versions and the data of one backup. The release stays stopped from before its
+ * data are exchanged until Helm has the old versions, so neither version ever runs on the other's
+ * data.
  * @throws UsageError before anything has changed
  */
 export async function rollback(
@@ -187,7 +188,8 @@ function chooseBackup(
 }
 
 /**
- * An upgrade that has ended before its backup leaves that of the upgrade before, which is one version too old.
+ * An upgrade that has ended before its backup leaves that of the upgrade before, which is one
+ * version too old.
  * @param worked the versions before the unfinished upgrade @throws UsageError
  */
 function refuseOlderBackup(

@@ -98,8 +98,8 @@ type Ask = (
 ) => Promise<Pick<Survey, "answered">>;
 
 /**
- * After one timeout, it is unknown whether something is down or only busy. So these probes run again, without the load of the
- * others and with twice the time.
+ * After one timeout, it is unknown whether something is down or only busy. So these probes run
+ * again, without the load of the others and with twice the time.
  * @returns the survey with their second answers
  */
 export async function repeatTimeouts(survey: Survey, ask: Ask): Promise<Survey> {

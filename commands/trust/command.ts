@@ -11,7 +11,10 @@ pins those that you confirm in the inventory. It logs in only to the jump hosts 
   --replace HOST                 allow a different key for HOST, because the machine was reinstalled
   --fingerprint HOST=SHA256:...  trust exactly this key without asking; for scripts`;
 
-/** No `--yes`: it would trust whoever answers. A changed key, which looks like an attack, needs an option of its own. */
+/**
+ * No `--yes`: it would trust whoever answers. A changed key, which looks like an attack, needs an
+ * option of its own.
+ */
 const options = {
   replace: { type: "string", multiple: true },
   fingerprint: { type: "string", multiple: true },

@@ -7,7 +7,10 @@ import type { Pool } from "../../provider/ssh/pool";
 
 const milliseconds = 10_000;
 
-/** Who answers at a host's address: the machine with its pinned key, another or a reinstalled one, or nobody. */
+/**
+ * Who answers at a host's address: the machine with its pinned key, another or a reinstalled one,
+ * or nobody.
+ */
 export const whoAnswers = (
   access: HostAccess,
   pool: Pool,
@@ -18,8 +21,8 @@ export const whoAnswers = (
   );
 
 /**
- * The ed25519 key that a host proves it holds. The connection is closed right after that proof, so there is no login and an
- * unknown machine sees no credentials.
+ * The ed25519 key that a host proves it holds. The connection is closed right after that proof, so
+ * there is no login and an unknown machine sees no credentials.
  * @param pool for connections through jump hosts
  * @throws Error saying why there is no key
  */

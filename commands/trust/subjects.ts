@@ -20,7 +20,8 @@ export interface Subject {
 }
 
 /**
- * The hosts of an inventory by name. Host keys may be missing or invalid; the inventory must have no other fault.
+ * The hosts of an inventory by name. Host keys may be missing or invalid; the inventory must have
+ * no other fault.
  * @throws InventoryError with all other faults
  */
 export function subjectsOf(
@@ -67,7 +68,10 @@ export function accessTo(
   return way.hostKey === "" ? way.host : { ...access, jump: way };
 }
 
-/** Hosts that are reached directly first, then those behind them, and so on; each wave in name order. */
+/**
+ * Hosts that are reached directly first, then those behind them, and so on; each wave in name
+ * order.
+ */
 export function inWaves(subjects: ReadonlyMap<string, Subject>, names: readonly string[]) {
   const depth = (name: string): number => {
     const jump = subjects.get(name)?.jump;

@@ -89,7 +89,10 @@ async function fetchKey(
   }
 }
 
-/** Whether to trust the key that a host has shown. Prints everything that a person needs to decide, and the result. */
+/**
+ * Whether to trust the key that a host has shown. Prints everything that a person needs to decide,
+ * and the result.
+ */
 export async function accept(
   subject: Subject,
   key: string,

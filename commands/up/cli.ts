@@ -7,7 +7,10 @@ import { hasPulumi, pulumiFolder } from "../pulumi-cli";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 
-/** Downloads the Pulumi CLI if there is none. It edits no start-up file of a shell. @throws UsageError */
+/**
+ * Downloads the Pulumi CLI if there is none. It edits no start-up file of a shell.
+ * @throws UsageError
+ */
 export async function ensurePulumi({ env, say }: CommandContext): Promise<void> {
   if (hasPulumi(env)) return;
   const folder = pulumiFolder(env);

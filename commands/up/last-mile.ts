@@ -16,7 +16,10 @@ import { authorityFile, renderLastMile, renderReminder } from "./render";
 /** Traefik needs a moment to load a new route and its certificate. */
 const READY_SECONDS = 30;
 
-/** The trusted CAs of Debian and Arch, and of Fedora. Node.js has a list of its own, which no other application uses. */
+/**
+ * The trusted CAs of Debian and Arch, and of Fedora. Node.js has a list of its own, which no other
+ * application uses.
+ */
 const systemBundles = ["/etc/ssl/certs/ca-certificates.crt", "/etc/pki/tls/certs/ca-bundle.crt"];
 
 /**
@@ -77,7 +80,10 @@ export async function lastMile(
   );
 }
 
-/** Notes that the instructions for these DNS servers and this CA are being shown. @returns whether they were before */
+/**
+ * Notes that the instructions for these DNS servers and this CA are being shown.
+ * @returns whether they were before
+ */
 function wasExplained(site: Site, authority: string | undefined, project: string): boolean {
   const servers = planDns(site)?.servers.map(({ address }) => address);
   const name = `explained/${sha256(JSON.stringify([site.web?.domain, servers, authority]))}`;

@@ -13,7 +13,10 @@ import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
 import { siteBeforeLock } from "../site";
 
-/** The stack's site, after locking what it needs. No registry is asked if nothing is missing. @throws InventoryError, UsageError */
+/**
+ * The stack's site, after locking what it needs. No registry is asked if nothing is missing.
+ * @throws InventoryError, UsageError
+ */
 export async function lockedSite(stack: string, context: CommandContext): Promise<Site> {
   const { project, say } = context;
   const site = siteBeforeLock(stack, context);
@@ -28,7 +31,8 @@ export async function lockedSite(stack: string, context: CommandContext): Promis
   const { summary, problems, isComplete } = await lockProject(file, context, (line) =>
     say(`  ${line}`),
   );
-  // What is missing may belong to another stack. Pulumi reports the faults that locking cannot correct.
+  // What is missing may belong to another stack. Pulumi reports the faults that locking cannot
+  // correct.
   if (!isComplete && !isLocked(site)) throw new UsageError(problems.join("\n"));
   for (const line of problems.filter((problem) => problem.startsWith("warning: "))) say(line);
   say(summary);

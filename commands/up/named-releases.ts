@@ -24,8 +24,8 @@ export interface Selection {
 export interface PartialRun {
   readonly targets: readonly string[];
   /**
-   * Whether nothing but the releases' own resources can differ. Those make all their checks before the first of them changes, so a
-   * preview would prevent nothing.
+   * Whether nothing but the releases' own resources can differ. Those make all their checks before
+   * the first of them changes, so a preview would prevent nothing.
    */
   readonly isSelfContained: boolean;
 }
@@ -69,7 +69,10 @@ export function planPartialRun(
   };
 }
 
-/** @param output of a preview or run that has failed @returns undefined unless it lacked a resource that was left out */
+/**
+ * @param output of a preview or run that has failed
+ * @returns undefined unless it lacked a resource that was left out
+ */
 export function prerequisiteAdvice({ stack, releases }: Selection, site: Site, output: string) {
   const names = [...untargetedCreations(output), ...untargetedDeletions(output)].map(nameIn);
   if (names.length === 0) return undefined;

@@ -6,7 +6,10 @@ import { lockedSite } from "./lock";
 import { ensureSecrets } from "./secrets";
 import { openStack } from "./stack";
 
-/** @returns the context with the passphrase of a new stack, what the user has to write down, and the state */
+/**
+ * @returns the context with the passphrase of a new stack, what the user has to write down, and the
+ * state
+ */
 export async function prepareWorkstation(
   { stack, options }: { readonly stack: string; readonly options: readonly string[] },
   given: CommandContext,

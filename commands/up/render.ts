@@ -93,7 +93,10 @@ function trustStep(site: Site, platform: string): string[] {
       ];
 }
 
-/** All that docs/recovery.md needs from outside the site. @param passphrase of the backups, or how to get it */
+/**
+ * All that docs/recovery.md needs from outside the site.
+ * @param passphrase of the backups, or how to get it
+ */
 export function renderRecoveryNote(site: Site, passphrase: string): string[] {
   const plan = stateBackupPlan(planBackups(site));
   if (plan === undefined) return [];

@@ -12,7 +12,10 @@ interface ReportArgs {
   readonly summary?: boolean;
 }
 
-/** After a successful run: tests new receivers of alerts, and the start page or else the first web app from this workstation. */
+/**
+ * After a successful run: tests new receivers of alerts, and the start page or else the first web
+ * app from this workstation.
+ */
 export const reportSite = readingSite(
   async ({ stack, releases = [], summary = true }: ReportArgs, context) => {
     const isWhole = releases.length === 0;

@@ -32,7 +32,9 @@ export function generableSecrets({ backups, releases, monitoring, ups }: Site): 
   ];
 }
 
-/** The secrets that only the owner knows, and that the stack lacks. @param keys of its configuration */
+/**
+ * The secrets that only the owner knows, and that the stack lacks. @param keys of its configuration
+ */
 function questionsFor(site: Site, keys: readonly string[]): [name: string, question: string][] {
   const receivers = secretReceivers(site.monitoring ?? {}).filter(
     (receiver) => !keys.includes(`croft:${receiverSettings[receiver]}`),
@@ -54,7 +56,9 @@ function questionsFor(site: Site, keys: readonly string[]): [name: string, quest
 interface Operator {
   /** Whether the output goes to a person, and not to a log. */
   readonly isWatched: boolean;
-  /** Then it will be typed at Pulumi's own prompt too, and plain `pulumi up` needs the state key. */
+  /**
+   * Then it will be typed at Pulumi's own prompt too, and plain `pulumi up` needs the state key.
+   */
   readonly isPassphraseTyped: boolean;
 }
 
@@ -62,7 +66,8 @@ const generate = (name: string) =>
   (name === stateKeySetting ? stateKeyPrefix : "") + randomBytes(16).toString("hex");
 
 /**
- * Generates those that the stack lacks, and asks for those of the alerts' receivers and of the DNS provider.
+ * Generates those that the stack lacks, and asks for those of the alerts' receivers and of the DNS
+ * provider.
  * @returns what the user has to write down
  * @throws UsageError if one is lost that data depend on
  */

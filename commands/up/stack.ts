@@ -33,7 +33,10 @@ export async function readContents(stack: string, workspace: Workspace): Promise
   return { state, config };
 }
 
-/** `ensureStack`, with the stack's contents. If they can be read, it exists, which saves a start of Pulumi. */
+/**
+ * `ensureStack`, with the stack's contents. If they can be read, it exists, which saves a start of
+ * Pulumi.
+ */
 export async function openStack(stack: string, context: CommandContext) {
   readInventory(context.project, stack);
   if (wasCreated(stack, context) && hasBackend(context)) {
@@ -45,7 +48,10 @@ export async function openStack(stack: string, context: CommandContext) {
   return { env, ...(await readContents(stack, { ...context, env })) };
 }
 
-/** Creates the stack if it has never existed. @returns the environment, with the passphrase that was chosen @throws UsageError */
+/**
+ * Creates the stack if it has never existed. @returns the environment, with the passphrase that was
+ * chosen @throws UsageError
+ */
 export async function ensureStack(
   stack: string,
   context: CommandContext,

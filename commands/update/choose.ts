@@ -60,7 +60,8 @@ export async function choose(
   }
   // Many applications cannot skip a major version.
   const nextMajor = wish.major ? offers.find(({ caveat }) => caveat === "major") : undefined;
-  // Some repositories have old images under high numbers: linuxserver's qBittorrent 4.3.9 is also 14.3.9.
+  // Some repositories have old images under high numbers: linuxserver's qBittorrent 4.3.9 is also
+  // 14.3.9.
   const staleSince =
     nextMajor && part.kind === "image"
       ? await published.staleSince(sources, part.image, nextMajor.version, architectures)

@@ -198,7 +198,9 @@ async function withRenderedImages(
   return { version, rows: [...locked.rows, ...rows], notes: warnings };
 }
 
-/** What else another major version of PostgreSQL needs in the inventory, and what to say about it. */
+/**
+ * What else another major version of PostgreSQL needs in the inventory, and what to say about it.
+ */
 function planLayout(
   site: Site,
   part: ReleasePart,

@@ -26,7 +26,10 @@ export interface Locking {
   readonly otherImages: readonly ImageReference[];
 }
 
-/** Reads what the lock file needs for a new version, and downloads a chart into the project. @throws Error */
+/**
+ * Reads what the lock file needs for a new version, and downloads a chart into the project.
+ * @throws Error
+ */
 export function lockChoice(part: ReleasePart, version: string, locking: Locking): Promise<Locked> {
   return part.kind === "image"
     ? lockImage(part, version, locking)

@@ -31,20 +31,26 @@ export type NewVersion =
       readonly release: string;
       /** Its name in `programs`; for a release with a single `image`, the release's name. */
       readonly container: string;
-      /** With `sha256`, the digest is written into the inventory too, where it concerns no other user of the tag. The tag of a built image becomes the `pin`. */
+      /**
+       * With `sha256`, the digest is written into the inventory too, where it concerns no other
+       * user of the tag. The tag of a built image becomes the `pin`.
+       */
       readonly image: ImageReference;
     }
   | NewLayout
   | { readonly release: string; readonly chart: PublishedChart };
 
 /**
- * Writes versions into the stack's own file, or into the overlay for a value that comes from there, and rows into the site's lock
- * file. Comments and formatting stay. It asks no registry, and does not touch the charts' files.
+ * Writes versions into the stack's own file, or into the overlay for a value that comes from there,
+ * and rows into the site's lock file. Comments and formatting stay. It asks no registry, and does
+ * not touch the charts' files.
  *
- * Nothing is written unless all of it can be. Each file is replaced atomically, and the lock file comes first and keeps the
- * rows of the previous versions. So an interruption leaves a valid site, and the same call completes the change.
+ * Nothing is written unless all of it can be. Each file is replaced atomically, and the lock file
+ * comes first and keeps the rows of the previous versions. So an interruption leaves a valid site,
+ * and the same call completes the change.
  *
- * @param rows replace all rows with the same name and version, for every release and stack that shares the lock file
+ * @param rows replace all rows with the same name and version, for every release and stack that
+ * shares the lock file
  * @param say gets a sentence for each value of an included file that is overridden
  * @returns the files that changed, as the user names them
  * @throws Error if the inventory lacks such a container or chart, or it or the lock file has faults

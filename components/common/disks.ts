@@ -9,7 +9,10 @@ export interface Disk {
   readonly inodesPercent: number;
 }
 
-/** The kubelet evicts pods when 15 % of its images' disk are left. @see kubernetes.io, "Node-pressure Eviction" */
+/**
+ * The kubelet evicts pods when 15 % of its images' disk are left.
+ * @see kubernetes.io, "Node-pressure Eviction"
+ */
 const FULL_PERCENT = 85;
 
 /** Each once. @param text of `df -B1 --output=used,avail,ipcent,target` */

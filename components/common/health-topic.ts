@@ -2,7 +2,10 @@ import type { Host, Site } from "../../inventory/site";
 import type { Answer, Script } from "../../provider/kind";
 import type { Diagnosis } from "../releases/diagnosis/diagnose";
 
-/** The timeout of a host, a web app, a mount, the cluster and Ceph. All of them are queried at the same time. */
+/**
+ * The timeout of a host, a web app, a mount, the cluster and Ceph. All of them are queried at the
+ * same time.
+ */
 export const TIMEOUT_SECONDS = 10;
 
 /**
@@ -28,7 +31,10 @@ export interface UnreachableHost {
   readonly silent: boolean;
 }
 
-/** The answers of all hosts at one moment. Hosts declared `offline` or `stopped` are in neither list. */
+/**
+ * The answers of all hosts at one moment. Hosts declared `offline` or `stopped` are in neither
+ * list.
+ */
 export interface Survey {
   readonly stack: string;
   readonly site: Site;
@@ -49,9 +55,11 @@ export interface Examination {
 
 /**
  * What a problem means for maintenance.
- * - `blocking`: the platform has lost a part or its redundancy, so no host may be taken down for routine work.
- * - `degraded`: an application or an ordinary service does not work. This stops maintenance only if it is new, since an
- *   application that has been broken for weeks must not keep security updates away.
+ * - `blocking`: the platform has lost a part or its redundancy, so no host may be taken down for
+ *   routine work.
+ * - `degraded`: an application or an ordinary service does not work. This stops maintenance only if
+ *   it is new, since an application that has been broken for weeks must not keep security updates
+ *   away.
  * - `starting`: like `degraded`, for a pod that has a node and may become ready by itself.
  */
 export type Severity = "blocking" | "degraded" | "starting";
@@ -75,11 +83,19 @@ export interface Problem {
   readonly release?: string | undefined;
   /** @default absent: it has no bearing on maintenance, like a disk that is filling up */
   readonly severity?: Severity;
-  /** `status` does not list it, because it is likely to pass by itself, or because another problem covers it. */
+  /**
+   * `status` does not list it, because it is likely to pass by itself, or because another problem
+   * covers it.
+   */
   readonly unlisted?: true;
-  /** A description that stays the same for as long as the problem lasts. @default "subject: problem" */
+  /**
+   * A description that stays the same for as long as the problem lasts. @default "subject: problem"
+   */
   readonly key?: string;
-  /** The probes behind it that have timed out. After one timeout, it is unknown whether the problem is real. @default none */
+  /**
+   * The probes behind it that have timed out. After one timeout, it is unknown whether the problem
+   * is real. @default none
+   */
   readonly timeouts?: readonly Probe[];
 }
 
@@ -93,7 +109,10 @@ export interface Verdict {
   readonly notes?: readonly Problem[];
 }
 
-/** One subject of the health check, and one line of `status`. A site has it if it has a question for any host. */
+/**
+ * One subject of the health check, and one line of `status`. A site has it if it has a question for
+ * any host.
+ */
 export interface Topic {
   questions(site: Site, host: Host): Questions;
   evaluate(survey: Survey): Verdict;
@@ -112,7 +131,10 @@ export const additional = (
   notes,
 });
 
-/** Evaluates a topic. A broken daemon may answer anything, which must not cost the other topics' results. */
+/**
+ * Evaluates a topic. A broken daemon may answer anything, which must not cost the other topics'
+ * results.
+ */
 export function verdictOf(subject: string, evaluate: Topic["evaluate"], survey: Survey): Verdict {
   try {
     return evaluate(survey);
@@ -143,7 +165,9 @@ const TIMEOUT_CODES = [28, 124, 137];
 export const hasTimedOut = ({ answer }: { readonly answer: Answer | undefined }): boolean =>
   answer === undefined || TIMEOUT_CODES.includes(answer.code);
 
-/** The advice for whatever a preview knows more about. It would stop at a host that does not answer. */
+/**
+ * The advice for whatever a preview knows more about. It would stop at a host that does not answer.
+ */
 export function repairAdvice({ stack, unreachable }: Survey): string {
   return unreachable.length > 0
     ? `Bring back ${namesOf(unreachable)} first.`

@@ -2,8 +2,8 @@ import type { Host } from "../../inventory/site";
 import { bracketed } from "../../provider/text";
 
 /**
- * Ports in the mesh, and Grafana's, which is open at home too. Except for the balancers' and those of Croft's exporters,
- * they are the daemons' own defaults.
+ * Ports in the mesh, and Grafana's, which is open at home too. Except for the balancers' and those
+ * of Croft's exporters, they are the daemons' own defaults.
  */
 export const ports = {
   prometheus: 9090,

@@ -1,7 +1,10 @@
 import { type Host, mountingHosts, type Site } from "../../inventory/site";
 import { planNfs } from "./nfs/plan";
 
-/** A filesystem that several hosts have at the same path. Layers that use one need not know which layer provides it. */
+/**
+ * A filesystem that several hosts have at the same path. Layers that use one need not know which
+ * layer provides it.
+ */
 export interface SharedFiles {
   /** Distinguishes this filesystem from others at the same mount point: "nas:/volume1/home". */
   readonly source: string;
@@ -10,7 +13,9 @@ export interface SharedFiles {
   readonly hosts: readonly Host[];
   /** Whether it is mounted on first access. Otherwise, the folder may be empty after a boot. */
   readonly onDemand: boolean;
-  /** The one host that has the files on its own disk, and where. @default absent: no single one does */
+  /**
+   * The one host that has the files on its own disk, and where. @default absent: no single one does
+   */
   readonly origin?: { readonly host: Host; readonly directory: string };
 }
 

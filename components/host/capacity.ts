@@ -1,4 +1,7 @@
-/** Whether a machine has the CPUs, the memory and the disk space for its roles. `init` and the preview both ask. */
+/**
+ * Whether a machine has the CPUs, the memory and the disk space for its roles. `init` and the
+ * preview both ask.
+ */
 
 /** What a host's roles need. */
 export interface Demand {
@@ -14,7 +17,9 @@ export interface Capacity {
   readonly logicalVolume?: string;
 }
 
-/** @param line the output of `capacity` in capacity.sh. A number that is missing refuses nothing. */
+/**
+ * @param line the output of `capacity` in capacity.sh. A number that is missing refuses nothing.
+ */
 export function parseCapacity(line = ""): Capacity {
   const [cpus, freeKiB, type, device] = line.trim().split(" ");
   return {

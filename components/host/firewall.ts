@@ -9,15 +9,24 @@ const podInterfaces = ["cni0", "flannel.1", "flannel-v6.1"];
 /** Ports that DHCP replies arrive at, for IPv4 and IPv6. */
 export const dhcpPorts = [68, 546];
 
-/** flannel's UDP port. Whoever reaches it can send packets into the pod network, with any source address. */
+/**
+ * flannel's UDP port. Whoever reaches it can send packets into the pod network, with any source
+ * address.
+ */
 export const vxlanPort = 8472;
 
 interface FirewallBase {
   /** Trusted interfaces: everything that arrives through them is accepted. */
   readonly inside: readonly string[];
-  /** Networks of the mesh, the pods and the services, CIDR. Packets to them from outside are dropped. */
+  /**
+   * Networks of the mesh, the pods and the services, CIDR. Packets to them from outside are
+   * dropped.
+   */
   readonly networks: readonly string[];
-  /** Ports that pods may connect to only within the cluster's networks. @default absent: pods are not filtered */
+  /**
+   * Ports that pods may connect to only within the cluster's networks.
+   * @default absent: pods are not filtered
+   */
   readonly closedToPods?: {
     readonly ports: readonly number[];
     readonly except: readonly string[];
@@ -35,7 +44,10 @@ export interface FirewallPlan extends FirewallBase {
   readonly udp: readonly number[];
 }
 
-/** What a host at home refuses. All else is accepted, so that the owner's other services stay as they are. */
+/**
+ * What a host at home refuses. All else is accepted, so that the owner's other services stay as
+ * they are.
+ */
 export interface HomeFirewallPlan extends FirewallBase {
   readonly hasVxlan: boolean;
   /** Sorted. Over IPv6, only `home` reaches them. With IPv4, the router's NAT sees to that. */
@@ -106,9 +118,9 @@ const fromInside = ({ inside }: FirewallBase) =>
 const toPorts = (ports: readonly number[]) => `meta l4proto { tcp, udp } th dport ${set(ports)}`;
 
 /**
- * The chain runs before kube-proxy's, which would already have redirected a node port to a pod. It accepts replies to
- * the host's own connections. Nodes and relays forward packets, so without the `daddr` rules a neighbour outside could
- * reach pods, services and mesh members through them.
+ * The chain runs before kube-proxy's, which would already have redirected a node port to a pod. It
+ * accepts replies to the host's own connections. Nodes and relays forward packets, so without the
+ * `daddr` rules a neighbour outside could reach pods, services and mesh members through them.
  *
  * @see nft(8)
  */
@@ -165,6 +177,7 @@ const internetRules = ({ tcp, udp }: FirewallPlan) => [
 const homeRules = ({ hasVxlan, home, privatePorts }: HomeFirewallPlan) => [
   ...(hasVxlan ? [`udp dport ${vxlanPort} drop`] : []),
   ...home.map((network) => `ip6 saddr ${network} accept`),
-  // The inventory may not know the home's prefix. A client there that is rejected tries IPv4 at once.
+  // The inventory may not know the home's prefix. A client there that is rejected tries IPv4 at
+  // once.
   ...(privatePorts.length > 0 ? [`meta nfproto ipv6 ${toPorts(privatePorts)} reject`] : []),
 ];

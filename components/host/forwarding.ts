@@ -1,7 +1,8 @@
 /**
- * IPv6 forwarding is enabled only where it is needed: a host that forwards IPv6 ignores router advertisements unless
- * `accept_ra` of that interface is 2. Its owner has to set that, because the inventory names no interfaces, "all" does
- * not affect existing ones, and "default" would let pods pose as the host's router.
+ * IPv6 forwarding is enabled only where it is needed: a host that forwards IPv6 ignores router
+ * advertisements unless `accept_ra` of that interface is 2. Its owner has to set that, because the
+ * inventory names no interfaces, "all" does not affect existing ones, and "default" would let pods
+ * pose as the host's router.
  *
  * @see Documentation/networking/ip-sysctl.rst of Linux, accept_ra
  */

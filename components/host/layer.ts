@@ -4,8 +4,9 @@ import { renderChrony } from "./render";
 import { wakingFiles } from "./wake-on-lan";
 
 /**
- * Once a package has replaced a library, needrestart restarts all units that still use the old one, in Ubuntu by default.
- * Croft's work runs as units too, and would be killed half-way, perhaps by an unattended upgrade.
+ * Once a package has replaced a library, needrestart restarts all units that still use the old one,
+ * in Ubuntu by default. Croft's work runs as units too, and would be killed half-way, perhaps by an
+ * unattended upgrade.
  *
  * @see needrestart.conf, $nrconf{override_rc}
  */

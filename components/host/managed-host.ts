@@ -31,10 +31,11 @@ export interface ManagedHostArgs {
 /**
  * One host, prepared for the layers above it.
  *
- * Creates: the machine's preconditions; the files that packages need beforehand, including chrony's configuration; the
- * packages of all layers; /etc/hosts; chrony's service; a firewall if the host faces the internet or the site has
- * `firewall`, which also adds its watchdog; kernel modules and
- * parameters if it routes, as a cluster node or a possible relay of the mesh; and on a cluster node, no swap.
+ * Creates: the machine's preconditions; the files that packages need beforehand, including chrony's
+ * configuration; the packages of all layers; /etc/hosts; chrony's service; a firewall if the host
+ * faces the internet or the site has `firewall`, which also adds its watchdog; kernel modules and
+ * parameters if it routes, as a cluster node or a possible relay of the mesh; and on a cluster
+ * node, no swap.
  *
  * Delete removes what Croft has written, except /etc/hosts, and keeps the packages.
  */
@@ -77,14 +78,16 @@ export class ManagedHost extends pulumi.ComponentResource {
     const packages = new Packages(
       name,
       { access, set: "host", packages: anyVersion(plan.packages) },
-      // dpkg must know what to exclude before it unpacks a package, and it keeps configuration files that already exist.
+      // dpkg must know what to exclude before it unpacks a package, and it keeps configuration
+      // files that already exist.
       { parent: this, dependsOn: [files] },
     );
     const onPackages = { parent: this, dependsOn: [packages] };
     const names = new File(
       `${name}-hosts`,
       { access, path: "/etc/hosts", content: renderHosts(plan.names) },
-      // Without this file a machine cannot resolve "localhost", so a host that leaves the inventory keeps it.
+      // Without this file a machine cannot resolve "localhost", so a host that leaves the inventory
+      // keeps it.
       { ...onMachine, retainOnDelete: true },
     );
     const time = new Service(
@@ -117,7 +120,8 @@ export class ManagedHost extends pulumi.ComponentResource {
     // The kubelet does not start on a host with swap.
     const noSwap = plan.clusterNode ? [new NoSwap(name, { access }, onPackages)] : [];
 
-    // Includes the firewall: it must be up before anything starts to listen that is not meant for everybody.
+    // Includes the firewall: it must be up before anything starts to listen that is not meant for
+    // everybody.
     this.ready = [machine, packages, names, time, ...firewall, ...kernel, ...noSwap];
     this.registerOutputs({});
   }
@@ -136,8 +140,8 @@ export interface HostPartArgs {
 const watchdogUnit = "croft-firewall-watchdog.service";
 
 /**
- * Loads the firewall again after `nft flush ruleset`, which every start, reload and stop of nftables.service runs. A firewall
- * whose unit was stopped stays off.
+ * Loads the firewall again after `nft flush ruleset`, which every start, reload and stop of
+ * nftables.service runs. A firewall whose unit was stopped stays off.
  *
  * @param ruleUnits those whose rules are then gone too
  */

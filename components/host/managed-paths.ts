@@ -6,7 +6,10 @@ import { File } from "../../provider/kinds/file/resource";
 import { Files } from "../../provider/kinds/files/resource";
 import { Service } from "../../provider/kinds/service/resource";
 
-/** What layers write without a File, also through kubeadm and cephadm. A host may get such a role later. */
+/**
+ * What layers write without a File, also through kubeadm and cephadm. A host may get such a role
+ * later.
+ */
 const reservedPaths =
   `/etc/ceph /etc/cni /etc/containerd /etc/fstab /etc/haproxy /etc/hostname /etc/kubernetes /etc/tinc
   /etc/wireguard/wg0.conf /opt/cni /var/lib/ceph /var/lib/cni /var/lib/containerd /var/lib/etcd /var/lib/kubelet`.split(

@@ -11,8 +11,8 @@ import {
 
 export interface HostPlan {
   /**
-   * Debian packages of all layers, sorted. It is a single list because apt cannot run twice at a time on a host, and each
-   * start costs seconds.
+   * Debian packages of all layers, sorted. It is a single list because apt cannot run twice at a
+   * time on a host, and each start costs seconds.
    */
   readonly packages: readonly string[];
   /** Files that must exist before the packages are installed, by path. */
@@ -69,8 +69,8 @@ function sorted(names: readonly string[]): string[] {
 }
 
 /**
- * Every managed host by its mesh address, which identifies it inside the cluster, the neighbours, and the API's name. The
- * first name of a line is the full one. @see hostname(1), "The FQDN"
+ * Every managed host by its mesh address, which identifies it inside the cluster, the neighbours,
+ * and the API's name. The first name of a line is the full one. @see hostname(1), "The FQDN"
  */
 function planNames(site: Site, host: Host): HostNames[] {
   const full = (name: string) => (site.domain === undefined ? [] : [`${name}.${site.domain}`]);

@@ -1,6 +1,7 @@
 /**
- * Drop-in for a unit whose package reads options from a file in /etc/default. It disables that file: nothing manages
- * it, so an option added there would make the next start differ from the declared one.
+ * Drop-in for a unit whose package reads options from a file in /etc/default. It disables that
+ * file: nothing manages it, so an option added there would make the next start differ from the
+ * declared one.
  *
  * @param environment variables that the unit gets instead
  */

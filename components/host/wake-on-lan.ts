@@ -1,13 +1,17 @@
 import { shellFile } from "../../provider/shell-file";
 
 /**
- * Most drivers start with Wake-on-LAN off, whatever the firmware allows. A card that does not support it is not an error.
+ * Most drivers start with Wake-on-LAN off, whatever the firmware allows. A card that does not
+ * support it is not an error.
  */
 export const ALLOW_WAKING = shellFile(__dirname, "wake-on-lan.sh");
 
 const wakingScript = "/usr/local/lib/croft/wake-on-lan.sh";
 
-/** Files, and no Service: such hosts are often declared stopped, and a new resource on one of those would fail every run. */
+/**
+ * Files, and no Service: such hosts are often declared stopped, and a new resource on one of those
+ * would fail every run.
+ */
 export function wakingFiles(mac: string): Record<string, string> {
   const unit = "croft-wake-on-lan.service";
   return {
@@ -17,7 +21,10 @@ export function wakingFiles(mac: string): Record<string, string> {
   };
 }
 
-/** Runs after the network is configured, and again at every shutdown, since a card may have been reconfigured meanwhile. */
+/**
+ * Runs after the network is configured, and again at every shutdown, since a card may have been
+ * reconfigured meanwhile.
+ */
 function renderUnit(mac: string): string {
   return `[Unit]
 Description=Wake-on-LAN

@@ -6,7 +6,10 @@ import { layerArtifactFaults } from "../common/artifact-faults";
 import type { ComponentFault } from "../common/refuse";
 import { clusterHosts } from "./plan";
 
-/** Where each artifact goes. `strip`: leading path components to drop from an archive, or -1 for a single file. */
+/**
+ * Where each artifact goes. `strip`: leading path components to drop from an archive, or -1 for a
+ * single file.
+ */
 const runtimeFiles = { containerd: { path: "/usr/local", strip: 0 } };
 const nodeFiles = {
   crictl: { path: "/usr/local/bin", strip: 0 },
@@ -21,7 +24,9 @@ const controlPlaneImages = ["kube-apiserver", "kube-controller-manager", "kube-s
 const imagesOf = ({ roles }: Host) =>
   roles.includes("control-plane") ? [...nodeImages, ...controlPlaneImages] : nodeImages;
 
-/** Each version has its own folder, so a node can switch to it when its turn in the upgrade comes. */
+/**
+ * Each version has its own folder, so a node can switch to it when its turn in the upgrade comes.
+ */
 function binaryFiles(version: string) {
   const folder = binaryFolder(version);
   return Object.fromEntries(

@@ -1,7 +1,10 @@
 import * as pulumi from "@pulumi/pulumi";
 import { authorityAdvice, renewalDays, validityDays } from "./live/node/certificates";
 
-/** Inputs of the tls plugin. The periods are those of kubeadm's certificates, so that one run renews all of a site's. */
+/**
+ * Inputs of the tls plugin. The periods are those of kubeadm's certificates, so that one run renews
+ * all of a site's.
+ */
 export const leafLifetime = {
   validityPeriodHours: validityDays * 24,
   earlyRenewalHours: renewalDays * 24,
@@ -16,8 +19,8 @@ interface Expiring {
 }
 
 /**
- * Warns once a CA expires before a certificate that it has issued. Each of those has `renewalDays` left after a run, so the
- * warning comes at least that early, and needs no clock.
+ * Warns once a CA expires before a certificate that it has issued. Each of those has `renewalDays`
+ * left after a run, so the warning comes at least that early, and needs no clock.
  * @param purpose "the cluster"
  */
 export function warnOfExpiry(

@@ -17,8 +17,9 @@ const masters = "system:masters";
 /**
  * The parts of a cluster that must outlive its hosts: whoever has these can rebuild any of them.
  *
- * Creates: three certificate authorities (key and certificate each, valid for ten years), the key that
- * signs service account tokens, and key and certificate of an administrator and a super-administrator.
+ * Creates: three certificate authorities (key and certificate each, valid for ten years), the key
+ * that signs service account tokens, and key and certificate of an administrator and a
+ * super-administrator.
  *
  * Delete removes them from the state.
  */
@@ -30,7 +31,10 @@ export class ClusterAuthorities extends pulumi.ComponentResource {
   readonly files: pulumi.Output<Authorities>;
   /** For people. Without its role binding, it has no permissions. */
   readonly administrator: Client;
-  /** For Croft itself: repairing a cluster must not depend on a role binding that somebody may have deleted. */
+  /**
+   * For Croft itself: repairing a cluster must not depend on a role binding that somebody may have
+   * deleted.
+   */
   readonly superAdministrator: Client;
   private readonly ca: Authority;
 
@@ -143,9 +147,10 @@ interface SigningRequest {
 }
 
 /**
- * A client certificate that is known even in the preview of its renewal, where a substitute takes its place. With an unknown
- * kubeconfig, the engine does not configure the Kubernetes provider. It then shows an update of nearly every object and release,
- * and Croft's own checks cannot read the cluster. The substitute is never stored, and stays unknown as long as the CA is.
+ * A client certificate that is known even in the preview of its renewal, where a substitute takes
+ * its place. With an unknown kubeconfig, the engine does not configure the Kubernetes provider. It
+ * then shows an update of nearly every object and release, and Croft's own checks cannot read the
+ * cluster. The substitute is never stored, and stays unknown as long as the CA is.
  */
 function knownInPreview(
   certificate: pulumi.Output<string>,
@@ -157,7 +162,10 @@ function knownInPreview(
     .apply((known) => (known ? certificate : request.apply(issueSubstitute)));
 }
 
-/** The SDK skips `apply` for an unknown value, and can tell whether the result is secret only after that. */
+/**
+ * The SDK skips `apply` for an unknown value, and can tell whether the result is secret only after
+ * that.
+ */
 async function isKnown(output: pulumi.Output<unknown>): Promise<boolean> {
   let applied = false;
   await pulumi.isSecret(output.apply(() => (applied = true)));

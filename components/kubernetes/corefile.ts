@@ -1,7 +1,10 @@
 import { text } from "../../inventory/schema/texts";
 import { type Forwarding, forwardingLines, uncommentedLines } from "../addons/dns/forwarding";
 
-/** Without these plugins, the cluster has no DNS names, CoreDNS is never ready, or a change waits for its next start. */
+/**
+ * Without these plugins, the cluster has no DNS names, CoreDNS is never ready, or a change waits
+ * for its next start.
+ */
 const needed = ["kubernetes", "health", "ready", "reload"];
 
 /** @see CoreDNS's manual, "Configuration" */
@@ -21,8 +24,9 @@ export const corefile = text((value) => {
 });
 
 /**
- * kubeadm's configuration plus a forwarding block. Other names are resolved as before, so pods can resolve them while these
- * servers are down. The indentation is that in which kubeadm rewrites a Corefile when it upgrades CoreDNS.
+ * kubeadm's configuration plus a forwarding block. Other names are resolved as before, so pods can
+ * resolve them while these servers are down. The indentation is that in which kubeadm rewrites a
+ * Corefile when it upgrades CoreDNS.
  */
 export function renderCorefile(forwarding: Forwarding): string {
   return `.:53 {

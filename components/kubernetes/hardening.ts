@@ -8,8 +8,9 @@ const auditFolder = "/var/log/kubernetes/audit";
 export type Flags = Readonly<Record<string, string>>;
 
 /**
- * Every API server has the key, so that all can decrypt before one encrypts, and still can when the setting is removed or an
- * etcd snapshot is restored. The numbers in the comments are checks of the CIS Kubernetes Benchmark 1.12.
+ * Every API server has the key, so that all can decrypt before one encrypts, and still can when the
+ * setting is removed or an etcd snapshot is restored. The numbers in the comments are checks of the
+ * CIS Kubernetes Benchmark 1.12.
  */
 export function apiServerFlags(hardened: boolean): Flags {
   const file = hardened ? encryptionFiles.encrypting : encryptionFiles.decrypting;
@@ -42,10 +43,12 @@ export const auditVolume = {
 };
 
 /**
- * The files that these flags name, by path below the PKI folder, which the API server mounts and each backup of the cluster has.
+ * The files that these flags name, by path below the PKI folder, which the API server mounts and
+ * each backup of the cluster has.
  *
- * @param caKey the key of the cluster's CA. The encryption key is derived from it, because it is the one secret that never changes
- * in a cluster's life, and whoever has it can read all Secrets anyway. Changing the derivation makes existing Secrets unreadable.
+ * @param caKey the key of the cluster's CA. The encryption key is derived from it, because it is
+ * the one secret that never changes in a cluster's life, and whoever has it can read all Secrets
+ * anyway. Changing the derivation makes existing Secrets unreadable.
  * @see kubernetes.io, "Encrypting Confidential Data at Rest"
  */
 export function renderApiServerFiles(caKey: string): Record<string, string> {
@@ -71,8 +74,9 @@ function renderEncryption(providers: readonly object[]): string {
 }
 
 /**
- * Logs who changes an object, reads a Secret or enters a container, without any content. The cluster's own routine is left out,
- * so that an idle site writes almost nothing. The first rule that matches decides, and without one nothing is logged.
+ * Logs who changes an object, reads a Secret or enters a container, without any content. The
+ * cluster's own routine is left out, so that an idle site writes almost nothing. The first rule
+ * that matches decides, and without one nothing is logged.
  * @see kubernetes.io, "Auditing"
  */
 const auditPolicy = {

@@ -42,25 +42,36 @@ export interface KubernetesClusterArgs {
   readonly balancers: readonly LoadBalancer[];
   /** Must have passed `clusterArtifactFaults`. */
   readonly artifacts: ArtifactSources;
-  /** The site's DNS servers, to which CoreDNS forwards queries, and the certificate for their names. @default absent: none */
+  /**
+   * The site's DNS servers, to which CoreDNS forwards queries, and the certificate for their names.
+   * @default absent: none
+   */
   readonly nameServers?: readonly pulumi.Resource[];
 }
 
 /**
  * A kubeadm cluster on the site's control planes and workers.
  *
- * Creates: the certificate authorities; a NodeRuntime per host; the Cluster, initialised once; the ControlPlanes, one after
- * another; flannel; the Workers, all at once; on a hardened cluster, EncryptedSecrets.
+ * Creates: the certificate authorities; a NodeRuntime per host; the Cluster, initialised once; the
+ * ControlPlanes, one after another; flannel; the Workers, all at once; on a hardened cluster,
+ * EncryptedSecrets.
  *
- * Delete removes the workers, then the control planes one after another; the cluster ceases to exist with the last one.
+ * Delete removes the workers, then the control planes one after another; the cluster ceases to
+ * exist with the last one.
  */
 export class KubernetesCluster extends pulumi.ComponentResource {
   static readonly type = "croft:kubernetes:KubernetesCluster";
-  /** Administrator's kubeconfig for people on the workstation; secret. Depends only on the CAs and the site. */
+  /**
+   * Administrator's kubeconfig for people on the workstation; secret. Depends only on the CAs and
+   * the site.
+   */
   readonly kubeconfig: pulumi.Output<string>;
   /** The same with a super-administrator's permissions, for Croft itself. */
   readonly superKubeconfig: pulumi.Output<string>;
-  /** Other URLs at which the workstation may reach the API, and the name that all API certificates hold. */
+  /**
+   * Other URLs at which the workstation may reach the API, and the name that all API certificates
+   * hold.
+   */
   readonly otherServers: readonly string[];
   readonly serverName: string;
   readonly authorities: ClusterAuthorities;
@@ -143,8 +154,9 @@ export class KubernetesCluster extends pulumi.ComponentResource {
       },
       {
         parent: this,
-        // Any control plane may be the one that runs `kubeadm init`, which contacts the API by its name at once,
-        // through a balancer that must already know that control plane. CoreDNS must not be sent to servers that do not run yet.
+        // Any control plane may be the one that runs `kubeadm init`, which contacts the API by its
+        // name at once, through a balancer that must already know that control plane. CoreDNS must
+        // not be sent to servers that do not run yet.
         dependsOn: [...plan.controlPlanes.flatMap(prerequisitesOf), ...(args.nameServers ?? [])],
       },
     );
@@ -158,12 +170,14 @@ export class KubernetesCluster extends pulumi.ComponentResource {
           `${name}-${node.name}`,
           {
             ...inputs,
-            // Unknown in a preview that creates the cluster: it has no member yet through which others could join.
+            // Unknown in a preview that creates the cluster: it has no member yet through which
+            // others could join.
             peers: this.cluster.id.apply(() => inputs.peers),
             configuration: renderKubeadm(plan, node),
             authorities: authorities.files,
           },
-          // One after another: etcd admits one learner at a time, and changing two at once could lose the quorum.
+          // One after another: etcd admits one learner at a time, and changing two at once could
+          // lose the quorum.
           { parent: this, dependsOn: [before, ...prerequisitesOf(node)] },
         ),
       );
@@ -180,7 +194,8 @@ export class KubernetesCluster extends pulumi.ComponentResource {
       (node) =>
         new Worker(`${name}-${node.name}`, nodeInputs(node), {
           parent: this,
-          // A worker contacts the API through any control plane, so all must exist. Without flannel it never becomes Ready.
+          // A worker contacts the API through any control plane, so all must exist. Without flannel
+          // it never becomes Ready.
           dependsOn: [...controlPlanes, flannel, ...prerequisitesOf(node)],
         }),
     );
@@ -217,7 +232,8 @@ export class KubernetesCluster extends pulumi.ComponentResource {
         objects: Object.fromEntries(objects),
         order: objects.map(([key]) => key),
       },
-      // Once the cluster is gone, the objects are gone too, and there is no API left to delete them through.
+      // Once the cluster is gone, the objects are gone too, and there is no API left to delete them
+      // through.
       { parent: this, dependsOn: [this.cluster], deletedWith: this.cluster },
     );
   }

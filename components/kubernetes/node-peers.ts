@@ -1,11 +1,17 @@
-/** A short form for the hundreds of peers by which a NetworkPolicy admits the nodes. Previews and the state have only that. */
+/**
+ * A short form for the hundreds of peers by which a NetworkPolicy admits the nodes. Previews and
+ * the state have only that.
+ */
 import { isDeepStrictEqual } from "node:util";
 import ipaddr from "ipaddr.js";
 import { parse, stringify } from "yaml";
 import { isMapping } from "../../inventory/is-mapping";
 import { bits, parseNetwork } from "../../inventory/network";
 
-/** Stands for the nodes' own addresses in this pod network, and for every address outside it. The API refuses it unless it is expanded. */
+/**
+ * Stands for the nodes' own addresses in this pod network, and for every address outside it. The
+ * API refuses it unless it is expanded.
+ */
 export interface NodePeers {
   readonly nodesAndAllOutside: string;
 }
@@ -48,8 +54,9 @@ function mapLists(value: unknown, map: (list: unknown[]) => unknown[]): unknown 
 }
 
 /**
- * The sources of a node's own connections to pods: any of its addresses, and the first two of its part of the pod network,
- * which flannel's tunnel and the bridge have. Parts are handed out in order, and which one a node gets is not known here.
+ * The sources of a node's own connections to pods: any of its addresses, and the first two of its
+ * part of the pod network, which flannel's tunnel and the bridge have. Parts are handed out in
+ * order, and which one a node gets is not known here.
  */
 function blocksOf({ nodesAndAllOutside: podNetwork }: NodePeers) {
   const { address, prefix } = parseNetwork(podNetwork)!;

@@ -27,10 +27,11 @@ export interface NodeRuntimeArgs extends HostPartArgs {
 /**
  * What a host needs before it can become a node.
  *
- * Creates: containerd with its configuration, its service, and the registry mirror if the site has one; the kubelet's
- * drop-in configuration; the units that keep the pods' resolv.conf up to date; crictl and the
- * CNI plugins; the images of the cluster's own pods; the Kubernetes binaries. A new version of these is installed beside
- * the running one, which the engine removes last, after every node has switched.
+ * Creates: containerd with its configuration, its service, and the registry mirror if the site has
+ * one; the kubelet's drop-in configuration; the units that keep the pods' resolv.conf up to date;
+ * crictl and the CNI plugins; the images of the cluster's own pods; the Kubernetes binaries. A new
+ * version of these is installed beside the running one, which the engine removes last, after every
+ * node has switched.
  *
  * Delete stops containerd and removes what was downloaded and written.
  */
@@ -82,7 +83,8 @@ export class NodeRuntime extends pulumi.ComponentResource {
         files: { configuration: "/etc/containerd/config.toml" },
         programs: { version: "/usr/local/bin/containerd" },
       },
-      // Without its binaries or configuration, containerd would fail to start or run pods with other settings.
+      // Without its binaries or configuration, containerd would fail to start or run pods with
+      // other settings.
       { parent: this, dependsOn: [containerd, files] },
     );
     const images = new Images(

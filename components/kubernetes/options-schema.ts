@@ -1,7 +1,10 @@
 import { z } from "zod";
 import { quoted } from "../../inventory/one-line";
 
-/** Croft, the load balancers or kubeadm's probes depend on these, also where a server would start with another value. */
+/**
+ * Croft, the load balancers or kubeadm's probes depend on these, also where a server would start
+ * with another value.
+ */
 const reservedFlags = new Set(
   `advertise-address anonymous-auth bind-address client-ca-file encryption-provider-config etcd-cafile etcd-certfile
    etcd-keyfile etcd-prefix etcd-servers etcd-servers-overrides secure-port service-account-key-file

@@ -43,10 +43,16 @@ export interface ClusterPlan {
   /** The owner's options. */
   readonly apiServerArgs: Flags;
   readonly kubeletConfig: Readonly<Record<string, unknown>>;
-  /** How many nodes get a replica of CoreDNS each, and the keys of the taints that it tolerates for that. */
+  /**
+   * How many nodes get a replica of CoreDNS each, and the keys of the taints that it tolerates for
+   * that.
+   */
   readonly dnsHosts: number;
   readonly dnsTolerations: readonly string[];
-  /** Names and addresses in the API's certificate besides those of the control plane it belongs to, sorted. */
+  /**
+   * Names and addresses in the API's certificate besides those of the control plane it belongs to,
+   * sorted.
+   */
   readonly certificateNames: readonly string[];
   /** Interface that carries the pods' traffic between nodes. */
   readonly interfaceName: string;
@@ -100,15 +106,20 @@ function planDns(nodes: readonly Host[]): Pick<ClusterPlan, "dnsHosts" | "dnsTol
   };
 }
 
-/** Roles that a node shows as a label. kubeadm sets the control plane's once and does not check it again. */
+/**
+ * Roles that a node shows as a label. kubeadm sets the control plane's once and does not check it
+ * again.
+ */
 const ofNodes: ReadonlySet<Role> = new Set(["control-plane", "worker", "storage"]);
 
 function planNode(host: Host): NodePlan {
   const roles = host.roles.filter((role) => ofNodes.has(role));
   const labels = roles.map((role) => [`node-role.kubernetes.io/${role}`, ""] as const);
-  // A control plane that is also a worker runs ordinary pods. With the taint, a site of three such hosts could run none.
+  // A control plane that is also a worker runs ordinary pods. With the taint, a site of three such
+  // hosts could run none.
   const dedicated = host.roles.includes("control-plane") && !host.roles.includes("worker");
-  // A node can have only one taint per key and effect, and the inventory may already declare this one.
+  // A node can have only one taint per key and effect, and the inventory may already declare this
+  // one.
   const written = host.taints.some((taint) => controlPlaneTaint.test(taint));
   const added = dedicated && !written ? ["node-role.kubernetes.io/control-plane:NoSchedule"] : [];
   return {
@@ -121,8 +132,9 @@ function planNode(host: Host): NodePlan {
 }
 
 /**
- * kubeadm adds each control plane's own name and mesh address by itself. Behind a balancer, the addresses of the other
- * control planes are left out, so that adding one does not change the certificates of the rest.
+ * kubeadm adds each control plane's own name and mesh address by itself. Behind a balancer, the
+ * addresses of the other control planes are left out, so that adding one does not change the
+ * certificates of the rest.
  */
 function planCertificateNames(site: Site): string[] {
   const balancers = apiBalancers(site);
@@ -133,7 +145,10 @@ function planCertificateNames(site: Site): string[] {
   return [...new Set([apiName(site), ...apiAddresses])].sort();
 }
 
-/** How long a node that shuts down waits for its pods: the longest stop timeout of the site's containers and charts. */
+/**
+ * How long a node that shuts down waits for its pods: the longest stop timeout of the site's
+ * containers and charts.
+ */
 export function siteStopSeconds({ releases }: Site): number {
   const containers = releases.flatMap(({ programs = [] }) => programs);
   const charts = releases.flatMap(({ rendering }) => rendering?.facts ?? []);

@@ -1,12 +1,13 @@
 /**
  * /etc/containerd/config.toml.
  *
- * - Containers may not get a lower OOM score than containerd itself. Normally that is -999, and no pod requests less.
- *   On a machine that forbids lowering scores, pods start nevertheless.
+ * - Containers may not get a lower OOM score than containerd itself. Normally that is -999, and no
+ *   pod requests less. On a machine that forbids lowering scores, pods start nevertheless.
  * - The cgroup driver is in a file of its own, since only the running host knows it: see
  *   `cgroupFile`. The kubelet gets it from containerd.
  *
- * @param pauseImage image of every pod's sandbox, pinned so that the kubelet's image clean-up keeps it
+ * @param pauseImage image of every pod's sandbox, pinned so that the kubelet's image clean-up keeps
+ * it
  * @see containerd 2.2 docs/cri/config.md
  */
 export function renderContainerd(pauseImage: string): string {
@@ -35,11 +36,13 @@ imports = ["${cgroupFile}"]
 const cgroupFile = "/run/croft/containerd-cgroups.toml";
 
 /**
- * containerd.service as upstream ships it, with two differences. Before it starts, it checks which cgroup version the host
- * has booted with: with version 2 systemd must own the cgroups, and with version 1 runc's systemd driver needs controllers
- * that a host may withhold. Resource limits stay at systemd's defaults, which containerd 2 no longer needs to raise.
+ * containerd.service as upstream ships it, with two differences. Before it starts, it checks which
+ * cgroup version the host has booted with: with version 2 systemd must own the cgroups, and with
+ * version 1 runc's systemd driver needs controllers that a host may withhold. Resource limits stay
+ * at systemd's defaults, which containerd 2 no longer needs to raise.
  *
- * @see containerd 2.2 containerd.service; kubernetes.io, "Container Runtimes", section "cgroup drivers"
+ * @see containerd 2.2 containerd.service; kubernetes.io, "Container Runtimes", section "cgroup
+ * drivers"
  */
 export function renderContainerdUnit(): string {
   return `[Unit]

@@ -9,8 +9,9 @@ const name = "kube-flannel";
 const labels = { app: "flannel", tier: "node" };
 
 /**
- * Flannel with VXLAN between the nodes' mesh addresses, as single objects in the order in which they are applied. The
- * CNI plugin's binary is among the host's artifacts; the image is used for the daemon only.
+ * Flannel with VXLAN between the nodes' mesh addresses, as single objects in the order in which
+ * they are applied. The CNI plugin's binary is among the host's artifacts; the image is used for
+ * the daemon only.
  *
  * @param image full reference
  * @returns each object's YAML by "Kind name" or "Kind namespace/name"
@@ -110,10 +111,14 @@ function configuration(plan: ClusterPlan) {
   };
 }
 
-/** @param digest of the configuration: a flannel daemon reads it only when it starts, so a change must replace the pods */
+/**
+ * @param digest of the configuration: a flannel daemon reads it only when it starts, so a change
+ * must replace the pods
+ */
 function daemons(plan: ClusterPlan, image: string, digest: string) {
   const field = (path: string) => ({ valueFrom: { fieldRef: { fieldPath: path } } });
-  // The daemon takes about 45 MiB, and each iptables that it starts reads all rules of the node on top of that.
+  // The daemon takes about 45 MiB, and each iptables that it starts reads all rules of the node on
+  // top of that.
   const resources = { requests: { cpu: "100m", memory: "50Mi" }, limits: { memory: "256Mi" } };
   const hostPath = (path: string) => ({ hostPath: { path } });
   return {
@@ -128,7 +133,8 @@ function daemons(plan: ClusterPlan, image: string, digest: string) {
           nodeSelector: { "kubernetes.io/os": "linux" },
           hostNetwork: true,
           priorityClassName: "system-node-critical",
-          // Upstream tolerates NoSchedule only: a node with a NoExecute taint would lose its network and never be Ready.
+          // Upstream tolerates NoSchedule only: a node with a NoExecute taint would lose its
+          // network and never be Ready.
           tolerations: [{ operator: "Exists" }],
           serviceAccountName: "flannel",
           initContainers: [

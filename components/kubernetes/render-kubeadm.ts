@@ -8,16 +8,18 @@ import { evictionMiB } from "./reserved-memory";
 
 /**
  * etcd's heartbeat interval and election timeout, in milliseconds.
- * With etcd's defaults (100 and 1000), a host that writes to an SD card, or is busy for a second, loses its leadership. No API
- * server answers during an election.
+ * With etcd's defaults (100 and 1000), a host that writes to an SD card, or is busy for a second,
+ * loses its leadership. No API server answers during an election.
  * @see etcd.io, "Tuning"
  */
 const etcdTiming = { "heartbeat-interval": "500", "election-timeout": "5000" } as const;
 
 /**
- * kubeadm's configuration for one control plane: the cluster's settings, the same on all of them, and the node's own.
+ * kubeadm's configuration for one control plane: the cluster's settings, the same on all of them,
+ * and the node's own.
  *
- * @see kubernetes.io, kubeadm Configuration (v1beta4), Kubelet Configuration (v1beta1), kube-proxy Configuration (v1alpha1)
+ * @see kubernetes.io, kubeadm Configuration (v1beta4), Kubelet Configuration (v1beta1), kube-proxy
+ * Configuration (v1alpha1)
  */
 export function renderKubeadm(plan: ClusterPlan, node: NodePlan): string {
   return [initialisation(node), cluster(plan), kubelet, kubeProxy(plan)]
@@ -35,7 +37,8 @@ function initialisation(node: NodePlan) {
     nodeRegistration: {
       name: node.name,
       criSocket: "unix:///run/containerd/containerd.sock",
-      // The ControlPlane resource manages taints from the start: kubeadm's default taint would have to be removed again.
+      // The ControlPlane resource manages taints from the start: kubeadm's default taint would have
+      // to be removed again.
       taints: [],
     },
   };
@@ -86,7 +89,8 @@ const kubelet = {
   kind: "KubeletConfiguration",
   // Hosts that have booted with cgroup version 1 still work.
   failCgroupV1: false,
-  // Upstream's thresholds (10 and 15 per cent) are hundreds of gigabytes on a large disk that also holds other data.
+  // Upstream's thresholds (10 and 15 per cent) are hundreds of gigabytes on a large disk that also
+  // holds other data.
   evictionHard: {
     "imagefs.available": `${leastFreeGibibytes}Gi`,
     "memory.available": `${evictionMiB}Mi`,
@@ -100,7 +104,8 @@ function kubeProxy(plan: ClusterPlan) {
     apiVersion: "kubeproxy.config.k8s.io/v1alpha1",
     kind: "KubeProxyConfiguration",
     clusterCIDR: plan.podNetwork,
-    // Keep the size of the kernel's conntrack table: it is the host's setting, and not every host lets a pod change it.
+    // Keep the size of the kernel's conntrack table: it is the host's setting, and not every host
+    // lets a pod change it.
     conntrack: { maxPerCore: 0 },
   };
 }

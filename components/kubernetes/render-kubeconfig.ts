@@ -5,7 +5,9 @@ export interface KubeconfigFacts {
   readonly cluster: string;
   /** "https://192.0.2.1:6443" */
   readonly server: string;
-  /** Name in the server's certificate. @default absent: the certificate holds the server's address */
+  /**
+   * Name in the server's certificate. @default absent: the certificate holds the server's address
+   */
   readonly serverName?: string;
   /** PEM. */
   readonly authority: string;

@@ -8,8 +8,9 @@ import { podResolvConf, podResolverScript, podResolverTriggers } from "./render-
 const raiseLimitScript = "/usr/local/lib/croft/raise-limit.sh";
 
 /**
- * All of root's processes share these, and a dozen pods take a quarter of Linux's 128 instances. A file in sysctl.d could
- * only set them, and would lower an owner's value, or the kernel's own on a machine with much memory.
+ * All of root's processes share these, and a dozen pods take a quarter of Linux's 128 instances. A
+ * file in sysctl.d could only set them, and would lower an owner's value, or the kernel's own on a
+ * machine with much memory.
  */
 const inotifyMinimums = { max_user_instances: 8192, max_user_watches: 524_288 };
 
@@ -23,7 +24,8 @@ const shutdownSeconds = (stopSeconds: number) => stopSeconds + marginSeconds + c
 const header = { apiVersion: "kubelet.config.k8s.io/v1beta1", kind: "KubeletConfiguration" };
 
 /**
- * Settings that override kubeadm's. They are a drop-in because kubeadm rewrites the main file only when a node joins or upgrades.
+ * Settings that override kubeadm's. They are a drop-in because kubeadm rewrites the main file only
+ * when a node joins or upgrades.
  * @see kubernetes.io, "Node Shutdowns" and "Set Kubelet Parameters Via A Configuration File"
  */
 function renderDropIn(stopSeconds: number, reservedMiB: number): string {
@@ -36,7 +38,10 @@ function renderDropIn(stopSeconds: number, reservedMiB: number): string {
   });
 }
 
-/** The drop-in with the owner's options; "" if there are none. The kubelet parses YAML 1.1, in which `on` is a boolean. */
+/**
+ * The drop-in with the owner's options; "" if there are none. The kubelet parses YAML 1.1, in which
+ * `on` is a boolean.
+ */
 export function renderKubeletOptions({ kubeletConfig }: ClusterPlan): string {
   if (Object.keys(kubeletConfig).length === 0) return "";
   return stringify(
@@ -56,20 +61,22 @@ export function renderKubeletFiles(
 ): Record<string, string> {
   return {
     [`${kubeletDropIns}/50-croft.conf`]: renderDropIn(stopSeconds, reservedMiB),
-    // The last name in alphabetical order wins. unattended-upgrades-logind-maxdelay.conf sets 30 seconds and beats the kubelet's
-    // own 99-kubelet.conf, after which the kubelet disables graceful node shutdown. The kubelet makes logind reload this.
+    // The last name in alphabetical order wins. unattended-upgrades-logind-maxdelay.conf sets 30
+    // seconds and beats the kubelet's own 99-kubelet.conf, after which the kubelet disables
+    // graceful node shutdown. The kubelet makes logind reload this.
     "/etc/systemd/logind.conf.d/zz-croft-kubelet.conf": `[Login]\nInhibitDelayMaxSec=${shutdownSeconds(stopSeconds)}\n`,
     [raiseLimitScript]: shellFile(__dirname, "raise-limit.sh"),
   };
 }
 
 /**
- * kubelet.service: upstream's unit and kubeadm's drop-in in one. The node's address is its mesh address,
- * which does not change with the local network. The kubelet requests its shutdown inhibitor from logind only once, when
- * it starts.
+ * kubelet.service: upstream's unit and kubeadm's drop-in in one. The node's address is its mesh
+ * address, which does not change with the local network. The kubelet requests its shutdown
+ * inhibitor from logind only once, when it starts.
  *
  * @param stopSeconds as for {@link renderKubeletFiles}
- * @see kubernetes/release cmd/krel/templates/latest/{kubelet/kubelet.service,kubeadm/10-kubeadm.conf}
+ * @see kubernetes/release
+ * cmd/krel/templates/latest/{kubelet/kubelet.service,kubeadm/10-kubeadm.conf}
  */
 export function renderKubeletUnit({ address, reservedMiB }: NodePlan, stopSeconds: number): string {
   const raiseLimits = Object.entries(inotifyMinimums).map(

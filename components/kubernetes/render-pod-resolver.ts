@@ -6,7 +6,10 @@ export const podResolverScript = "/usr/local/lib/croft/pod-resolver.sh";
 
 const name = "croft-pod-resolver";
 
-/** They run the script when the node's resolver changes, and regularly, for a new wildcard record. The kubelet starts them. */
+/**
+ * They run the script when the node's resolver changes, and regularly, for a new wildcard record.
+ * The kubelet starts them.
+ */
 export const podResolverTriggers = [`${name}.path`, `${name}.timer`];
 
 /** The script that writes the pods' resolv.conf, and its units; by path. */

@@ -39,8 +39,8 @@ export function kubernetesNetworks({ inventory: { kubernetes } }: Draft): OwnNet
 }
 
 /**
- * Roles without the section and the section without roles; invalid keys of labels, duplicate taints and roles, and labels
- * and taints that cannot work.
+ * Roles without the section and the section without roles; invalid keys of labels, duplicate taints
+ * and roles, and labels and taints that cannot work.
  */
 export function kubernetesFindings(draft: Draft): Finding[] {
   return [
@@ -61,7 +61,10 @@ function withoutControlPlane(draft: Draft): Finding[] {
   return [{ path: ["kubernetes"], reason }];
 }
 
-/** Without quorum, a host can neither be drained nor rejoin. Only `stopped` is refused: `offline` merely states a fact. */
+/**
+ * Without quorum, a host can neither be drained nor rejoin. Only `stopped` is refused: `offline`
+ * merely states a fact.
+ */
 function withoutQuorum({ hosts, rolesKnown }: Draft): Finding[] {
   const members = hosts.filter(({ roles }) => roles.includes("control-plane"));
   const needed = Math.floor(members.length / 2) + 1;
@@ -139,7 +142,10 @@ function keyReason(key: string): string | undefined {
     : undefined;
 }
 
-/** A node can have only one taint per key and effect: a second one would replace the first in each run. */
+/**
+ * A node can have only one taint per key and effect: a second one would replace the first in each
+ * run.
+ */
 function duplicates(list: readonly (string | undefined)[], path: readonly string[]): Finding[] {
   const identity = (item: string) => item.replace(/=[^:]*/, "");
   const seen = new Set<string>();

@@ -4,7 +4,10 @@ import { renderKeepalived } from "./render-keepalived";
 import { loadBalancerFindings, loadBalancerListeners } from "./validate";
 import { virtualIpHosts } from "./virtual-ip-hosts";
 
-/** needrestart would break all connections, on all balancers: hosts upgrade themselves at the same hour. */
+/**
+ * needrestart would break all connections, on all balancers: hosts upgrade themselves at the same
+ * hour.
+ */
 const undisturbed = {
   "/etc/needrestart/conf.d/50-croft-haproxy.conf": "$nrconf{override_rc}{qr(^haproxy)} = 0;\n",
 };

@@ -24,7 +24,8 @@ export interface LoadBalancerArgs {
  *
  * Creates: the configuration; the service; a server for each pair of listener and host behind it.
  *
- * Deleting a server lets it drain first; deleting the balancer restores the package's own configuration.
+ * Deleting a server lets it drain first; deleting the balancer restores the package's own
+ * configuration.
  */
 export class LoadBalancer extends pulumi.ComponentResource {
   static readonly type = "croft:loadbalancer:LoadBalancer";
@@ -48,7 +49,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
           listener.servers.map((server) => `${listener.name}/${server.name}`),
         ),
       },
-      // Balancers change one after another, so that a mistake stops at the first instead of taking all of them down.
+      // Balancers change one after another, so that a mistake stops at the first instead of taking
+      // all of them down.
       { parent: this, dependsOn: [...host.ready, ...(args.after?.ready ?? [])] },
     );
     const service = new Service(
@@ -68,8 +70,8 @@ export class LoadBalancer extends pulumi.ComponentResource {
             address: server.address,
             port: server.port,
           },
-          // If health checks began before the mesh reaches the server, it would start as down. On removal,
-          // the mesh stays until the server has drained.
+          // If health checks began before the mesh reaches the server, it would start as down. On
+          // removal, the mesh stays until the server has drained.
           {
             parent: this,
             dependsOn: [service, ...mesh.between([host.host.name, server.name])],
@@ -83,7 +85,10 @@ export class LoadBalancer extends pulumi.ComponentResource {
     this.registerOutputs({});
   }
 
-  /** The balancer's servers on these hosts. A node depends on its own, so it leaves the cluster before the balancer. */
+  /**
+   * The balancer's servers on these hosts. A node depends on its own, so it leaves the cluster
+   * before the balancer.
+   */
   serversOf(hosts: readonly string[]): pulumi.Resource[] {
     return this.servers
       .filter(({ server }) => hosts.includes(server))

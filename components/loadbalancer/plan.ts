@@ -13,19 +13,23 @@ import { homeNetworks } from "../host/home-networks";
 
 /** A port that the balancers listen on, and the servers behind it. */
 export interface Listener {
-  /** Name of frontend and backend: "api", "web", "web.tls", "release-visits", "release-visits.tls", "release-mqtt.1883". */
+  /**
+   * Name of frontend and backend: "api", "web", "web.tls", "release-visits", "release-visits.tls",
+   * "release-mqtt.1883".
+   */
   readonly name: string;
   readonly port: number;
   /**
-   * "api", "tls", "tcp" and "objects" pass bytes through; "http" adds the client's address to each request, and "ingress"
-   * sends it ahead of the bytes, by the PROXY protocol. "api" and "objects" are for the home and the mesh only.
+   * "api", "tls", "tcp" and "objects" pass bytes through; "http" adds the client's address to each
+   * request, and "ingress" sends it ahead of the bytes, by the PROXY protocol. "api" and "objects"
+   * are for the home and the mesh only.
    */
   readonly traffic: "api" | "http" | "tls" | "tcp" | "ingress" | "objects";
   /** Address of a server that is this very host and port. @default absent: there is none */
   readonly itself?: string;
   /**
-   * On a host that faces the internet: client addresses that Traefik would take for the home's, and the mesh address, at
-   * which they are. @default absent: every client's address is passed on
+   * On a host that faces the internet: client addresses that Traefik would take for the home's, and
+   * the mesh address, at which they are. @default absent: every client's address is passed on
    */
   readonly foreign?: { readonly networks: readonly string[]; readonly exceptAt: string };
   /** In name order. */
@@ -47,8 +51,8 @@ const allExposed = (site: Site): ExposedPort[] =>
   site.releases.flatMap((release) => exposedPorts(release.name, release));
 
 /**
- * The hosts with haproxy: balancers, and the nodes that expose a port because the site has no balancer for it. In name
- * order.
+ * The hosts with haproxy: balancers, and the nodes that expose a port because the site has no
+ * balancer for it. In name order.
  */
 export function proxyHosts(site: Site): readonly Host[] {
   const exposing = new Set(
@@ -58,9 +62,9 @@ export function proxyHosts(site: Site): readonly Host[] {
 }
 
 /**
- * A host's listeners, in port order. A balancer that is a control plane has no API listener, since its own API server
- * uses that port. The same goes for one that runs an object storage gateway. Any other host has at most those of
- * releases.
+ * A host's listeners, in port order. A balancer that is a control plane has no API listener, since
+ * its own API server uses that port. The same goes for one that runs an object storage gateway. Any
+ * other host has at most those of releases.
  *
  * @param balancer @default the first
  */
@@ -114,7 +118,10 @@ export function planListeners(
   return [...api, ...ingress, ...releases, ...objects].sort((a, b) => a.port - b.port);
 }
 
-/** Whether nobody from the internet is meant to connect. Traefik decides that for each web app itself. */
+/**
+ * Whether nobody from the internet is meant to connect. Traefik decides that for each web app
+ * itself.
+ */
 export const isForHome = (site: Site, { traffic, port }: Listener): boolean =>
   ["api", "objects"].includes(traffic) ||
   allExposed(site).some((candidate) => candidate.port === port && candidate.from === "home");
@@ -130,7 +137,8 @@ function releaseListeners(site: Site, host: Host): Listener[] {
       const second =
         port === 443 && all.some((port) => port.release === release && port.port === 80);
       return {
-        // The prefix keeps the backend of a release called "api" apart from the cluster's, and no release has a dot in its name.
+        // The prefix keeps the backend of a release called "api" apart from the cluster's, and no
+        // release has a dot in its name.
         name: `release-${release}${second ? ".tls" : isWebPort(port) ? "" : `.${port}`}`,
         port,
         traffic: port === 80 ? "http" : port === 443 ? "tls" : "tcp",

@@ -3,7 +3,9 @@ import { shellFile } from "../../provider/shell-file";
 
 const folder = "/usr/local/lib/croft/address";
 
-/** What a host needs to hold the virtual IP: its files by path, and its unit. @param address IPv4 */
+/**
+ * What a host needs to hold the virtual IP: its files by path, and its unit. @param address IPv4
+ */
 export function renderKeepalived(address: string): {
   readonly files: Readonly<Record<string, string>>;
   readonly unitText: string;
@@ -30,9 +32,9 @@ WantedBy=multi-user.target
 }
 
 /**
- * All hosts have the same priority, so the virtual IP stays where it is until that host sends no advertisement for three
- * seconds, or cannot reach the API any more and another one can. While none can, it stays too, since web apps may still
- * be served.
+ * All hosts have the same priority, so the virtual IP stays where it is until that host sends no
+ * advertisement for three seconds, or cannot reach the API any more and another one can. While none
+ * can, it stays too, since web apps may still be served.
  *
  * @see keepalived.conf(5)
  */

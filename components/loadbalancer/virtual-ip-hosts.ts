@@ -1,8 +1,8 @@
 import type { Host } from "../../inventory/site";
 
 /**
- * Hosts that the virtual IP may be on: the balancers at home if there are two, or else the control planes there. None if no
- * second one could take it over.
+ * Hosts that the virtual IP may be on: the balancers at home if there are two, or else the control
+ * planes there. None if no second one could take it over.
  */
 export function virtualIpHosts<Some extends Pick<Host, "roles" | "facing">>(
   hosts: readonly Some[],

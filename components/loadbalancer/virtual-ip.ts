@@ -13,8 +13,8 @@ export interface VirtualIpArgs {
 }
 
 /**
- * A virtual IP on the local network, managed by keepalived: one of several hosts has it, and it fails over to another
- * within seconds.
+ * A virtual IP on the local network, managed by keepalived: one of several hosts has it, and it
+ * fails over to another within seconds.
  *
  * Creates: a service on each of these hosts.
  *

@@ -1,6 +1,9 @@
 import type { Host, Site } from "../../inventory/site";
 
-/** The host that the router forwards the mesh's port to, whatever its state. @returns undefined without `mesh.endpoint` */
+/**
+ * The host that the router forwards the mesh's port to, whatever its state.
+ * @returns undefined without `mesh.endpoint`
+ */
 export function endpointHostOf({ mesh: { endpoint }, hosts }: Site): Host | undefined {
   if (endpoint === undefined) return undefined;
   const atHome = hosts.filter(({ facing }) => facing === "home");

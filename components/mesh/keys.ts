@@ -1,9 +1,10 @@
 import { createHash, createPrivateKey } from "node:crypto";
 
 /**
- * WireGuard needs X25519 keys, which the `tls` provider cannot create. Ed25519 keys use the same curve in different
- * coordinates, so they can be converted: RFC 7748 section 4.1 (the map), RFC 8032 section 5.1.5 (seed to scalar).
- * Private and public key are converted separately, so that the public one is not marked as a secret.
+ * WireGuard needs X25519 keys, which the `tls` provider cannot create. Ed25519 keys use the same
+ * curve in different coordinates, so they can be converted: RFC 7748 section 4.1 (the map), RFC
+ * 8032 section 5.1.5 (seed to scalar). Private and public key are converted separately, so that the
+ * public one is not marked as a secret.
  */
 
 const prime = 2n ** 255n - 19n;
@@ -19,7 +20,9 @@ export function wireguardPrivateKey(pkcs8: string): string {
   return clampedScalar(Buffer.from(d, "base64url")).toString("base64");
 }
 
-/** The scalar Ed25519 computes with: the clamped lower half of the seed's SHA-512. 32 bytes each. */
+/**
+ * The scalar Ed25519 computes with: the clamped lower half of the seed's SHA-512. 32 bytes each.
+ */
 export function clampedScalar(seed: Buffer): Buffer {
   const scalar = createHash("sha512").update(seed).digest().subarray(0, 32);
   scalar[0]! &= 248;

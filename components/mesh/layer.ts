@@ -13,7 +13,9 @@ const packagesOf: Readonly<Record<Carrier, readonly string[]>> = {
   tinc: ["tinc"],
 };
 
-/** A restart by needrestart would recreate the interface, which would also remove the pod network. */
+/**
+ * A restart by needrestart would recreate the interface, which would also remove the pod network.
+ */
 const undisturbed = {
   "/etc/needrestart/conf.d/50-croft-mesh.conf": `$nrconf{override_rc}{qr(^(wg-quick\\@${meshInterfaces.wireguard}|tinc\\@${tincNetwork})\\.)} = 0;\n`,
 };

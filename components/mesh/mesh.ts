@@ -17,8 +17,9 @@ export interface MeshArgs {
 }
 
 /**
- * The encrypted network between all hosts and roaming members, carried by WireGuard, by tinc, or by both during a
- * migration. A host has the same address with each carrier; its routes select the one that a packet takes.
+ * The encrypted network between all hosts and roaming members, carried by WireGuard, by tinc, or by
+ * both during a migration. A host has the same address with each carrier; its routes select the one
+ * that a packet takes.
  *
  * Creates: the MeshHandover, which guards the removal of a carrier; a WireguardMesh, a
  * TincMesh, or both; the routes of each host.
@@ -27,9 +28,15 @@ export interface MeshArgs {
  */
 export class Mesh extends pulumi.ComponentResource {
   static readonly type = "croft:mesh:Mesh";
-  /** Complete `wg-quick` configurations of the roaming members by name; secret. Empty without WireGuard. */
+  /**
+   * Complete `wg-quick` configurations of the roaming members by name; secret. Empty without
+   * WireGuard.
+   */
   readonly roaming: Readonly<Record<string, pulumi.Output<string>>>;
-  /** tinc's files of the roaming members, by name and by path under /etc/tinc/croft/; secret. Empty without tinc. */
+  /**
+   * tinc's files of the roaming members, by name and by path under /etc/tinc/croft/; secret. Empty
+   * without tinc.
+   */
   readonly roamingTinc: Readonly<Record<string, pulumi.Output<TincFiles>>>;
   /** Name of the relay, and the pairs whose traffic it forwards. */
   private readonly relay: string | undefined;
@@ -69,8 +76,8 @@ export class Mesh extends pulumi.ComponentResource {
   }
 
   /**
-   * What must exist before these hosts can reach each other: their routes, their peer entries on all
-   * other hosts, and the relay's if they need one.
+   * What must exist before these hosts can reach each other: their routes, their peer entries on
+   * all other hosts, and the relay's if they need one.
    */
   between(hosts: readonly string[]): pulumi.Resource[] {
     const { relay } = this;
@@ -94,7 +101,8 @@ export class Mesh extends pulumi.ComponentResource {
     return Object.fromEntries(
       plan.hosts.map((member) => {
         const interfaces = this.carriers.map((carrier) => carrier.interfaces[member.name]!);
-        // With two carriers, the new one is tested before it takes over, for which both ends of a pair must know each other.
+        // With two carriers, the new one is tested before it takes over, for which both ends of a
+        // pair must know each other.
         const peers =
           plan.carriers.length === 1
             ? []

@@ -5,16 +5,18 @@ import { meshInterfaces } from "./live/names";
 import type { Carrier } from "./schema";
 
 /**
- * Bytes that the mesh adds to a packet if its outer packet is IPv6, the larger of the two cases. WireGuard adds 40
- * IPv6, 8 UDP and 32 of its own. tinc adds the same at a link MTU of 1500 (40 IPv6, 8 UDP, 12 digest, and 4 sequence
- * number and 14 Ethernet header, rounded up with the packet to AES's blocks of 16), so the MTU is the same with either
- * carrier. At other link MTUs, tinc may exceed it over IPv6 by up to 14 bytes.
+ * Bytes that the mesh adds to a packet if its outer packet is IPv6, the larger of the two cases.
+ * WireGuard adds 40 IPv6, 8 UDP and 32 of its own. tinc adds the same at a link MTU of 1500 (40
+ * IPv6, 8 UDP, 12 digest, and 4 sequence number and 14 Ethernet header, rounded up with the packet
+ * to AES's blocks of 16), so the MTU is the same with either carrier. At other link MTUs, tinc may
+ * exceed it over IPv6 by up to 14 bytes.
  */
 const meshOverhead = 80;
 
 /**
- * Seconds between keepalives, and between tinc's pings. Stateful firewalls and routers begin to forget UDP connections
- * after 30 seconds. The regular traffic also renews handshakes, so the age of the last one shows whether the peer is there.
+ * Seconds between keepalives, and between tinc's pings. Stateful firewalls and routers begin to
+ * forget UDP connections after 30 seconds. The regular traffic also renews handshakes, so the age
+ * of the last one shows whether the peer is there.
  */
 export const keepaliveSeconds = 25;
 
@@ -29,7 +31,10 @@ export interface MeshMember {
   readonly route: string;
   /** The cluster's service network, on a node of an IPv6 cluster. @default absent */
   readonly services?: string;
-  /** Address or name at which others connect to it; "" for a roaming member, which always connects first. */
+  /**
+   * Address or name at which others connect to it; "" for a roaming member, which always connects
+   * first.
+   */
   readonly reachableAt: string;
 }
 
@@ -40,11 +45,14 @@ export interface KnownPeer {
   readonly connectTo: string;
   /** 0 disables them. */
   readonly keepaliveSeconds: number;
-  /** Neither can connect to the other, so the relay or the endpoint's host forwards their traffic. */
+  /**
+   * Neither can connect to the other, so the relay or the endpoint's host forwards their traffic.
+   */
   readonly relayed: boolean;
   /**
-   * WireGuard's allowed IPs for the peer, sorted: its own, and those of members that it relays to. Empty if `relayed`: the two
-   * keep each other as peers, so that another router or relay changes nothing but these, in any order.
+   * WireGuard's allowed IPs for the peer, sorted: its own, and those of members that it relays to.
+   * Empty if `relayed`: the two keep each other as peers, so that another router or relay changes
+   * nothing but these, in any order.
    */
   readonly routes: readonly string[];
 }
@@ -73,13 +81,19 @@ export interface MeshPlan {
   readonly mtu: number;
   /** Managed hosts, in name order. */
   readonly hosts: readonly MeshMember[];
-  /** The hosts that can answer, which are all that are not declared offline. A change of carrier waits for them. */
+  /**
+   * The hosts that can answer, which are all that are not declared offline. A change of carrier
+   * waits for them.
+   */
   readonly answering: readonly MeshMember[];
   /** Members that are not managed hosts, in name order. */
   readonly roaming: readonly RoamingMember[];
   /** Every host with every other member. */
   readonly pairs: readonly MeshPair[];
-  /** Name of the host that forwards traffic between members that cannot connect to each other. @default absent: not needed */
+  /**
+   * Name of the host that forwards traffic between members that cannot connect to each other.
+   * @default absent: not needed
+   */
   readonly relay?: string;
 }
 
@@ -110,8 +124,8 @@ export function planMesh(site: Site): MeshPlan {
 }
 
 /**
- * The host that forwards traffic between members that cannot connect to each other. WireGuard needs one,
- * because it finds no detour by itself; tinc does.
+ * The host that forwards traffic between members that cannot connect to each other. WireGuard needs
+ * one, because it finds no detour by itself; tinc does.
  *
  * @returns undefined if no pair needs a relay, or no host could be it
  */
@@ -123,8 +137,9 @@ export function relayOf(site: Site): Host | undefined {
 }
 
 /**
- * The hosts that could be the relay, whatever their state. All are prepared for it: if only the relay were, that would
- * have to be undone when it is declared offline, and then nothing can be changed on it.
+ * The hosts that could be the relay, whatever their state. All are prepared for it: if only the
+ * relay were, that would have to be undone when it is declared offline, and then nothing can be
+ * changed on it.
  */
 export function relaysOf({ mesh, hosts, peers }: Site): readonly Host[] {
   if (!mesh.carriers.includes("wireguard")) return [];
@@ -227,8 +242,8 @@ function isApart(left: Placed, right: Placed): boolean {
 }
 
 /**
- * False for a peer that may be anywhere and a host behind a router, even if both are at home: the host accepts the peer's
- * packets over one path only, and cannot know where the peer currently is.
+ * False for a peer that may be anywhere and a host behind a router, even if both are at home: the
+ * host accepts the peer's packets over one path only, and cannot know where the peer currently is.
  */
 function canConnect(own: Placed, other: Placed): boolean {
   return !isRoaming(other) && (other.behind ?? own.behind) === own.behind;
@@ -244,7 +259,10 @@ export function meshMtu(linkMtu: number): number {
   return linkMtu - meshOverhead;
 }
 
-/** "address:port" as `wg` prints it, so that declared and live values can be compared; "" without an address. */
+/**
+ * "address:port" as `wg` prints it, so that declared and live values can be compared; "" without an
+ * address.
+ */
 export function endpoint(reachableAt: string, port: number): string {
   return reachableAt === "" ? "" : `${bracketed(reachableAt)}:${port}`;
 }

@@ -25,7 +25,8 @@ export function renderDynamicDns(hostname: string, account: DynamicDns, password
     const written = typeof value === "string" ? quoted(value) : `{ ${value.join(", ")} }`;
     return `  ${name} = ${written}`;
   });
-  // inadyn does not retry a failed look-up of the zone. Other providers may take needless updates for abuse.
+  // inadyn does not retry a failed look-up of the zone. Other providers may take needless updates
+  // for abuse.
   const forced = account.provider === "cloudflare" ? ["forced-update = 3600"] : [];
   return ["period = 300", ...forced, `${section} {`, ...lines, "}", ""].join("\n");
 }
@@ -58,12 +59,16 @@ const inadyn = `/usr/bin/inadyn --foreground --no-pidfile --cache-dir=${cache} -
 
 const updated = "/var/lib/croft-dynamic-dns/updated";
 
-/** inadyn also exits with 0 if it cannot reach the provider or find the zone, but it caches an address only after an update. */
+/**
+ * inadyn also exits with 0 if it cannot reach the provider or find the zone, but it caches an
+ * address only after an update.
+ */
 const confirmUpdate = `grep -qs . ${cache}/*.cache || { echo "error: the name was not updated; check mesh.dynamicDns and the network of this host"; false; }`;
 
 /**
- * With a new configuration, the service starts only if an update succeeds, so a wrong password fails `pulumi up` and is not
- * sent again. Later failures may be the provider's own, and are retried slowly.
+ * With a new configuration, the service starts only if an update succeeds, so a wrong password
+ * fails `pulumi up` and is not sent again. Later failures may be the provider's own, and are
+ * retried slowly.
  */
 export const dynamicDnsUnit = `[Unit]
 Description=Dynamic DNS for the mesh's endpoint

@@ -11,14 +11,14 @@ import {
 import { routeAtUp, settingsAtUp } from "./render-up";
 
 /**
- * Where tinc's hooks record the nodes that it reaches, one file per node: tinc 1.0 cannot be queried, and a change of the
- * carrier needs that proof. Gone after a boot, like the connections.
+ * Where tinc's hooks record the nodes that it reaches, one file per node: tinc 1.0 cannot be
+ * queried, and a change of the carrier needs that proof. Gone after a boot, like the connections.
  */
 const reached = "/run/croft/tinc";
 
 /**
- * tinc's files on a managed host, without peers and without the private key. Each peer has files of its own, so
- * that a reload is enough to add or remove one.
+ * tinc's files on a managed host, without peers and without the private key. Each peer has files of
+ * its own, so that a reload is enough to add or remove one.
  *
  * @param publicKey PEM
  * @see tinc.conf(5)
@@ -55,7 +55,8 @@ export function renderTincPeer(
   return {
     ...renderHostFile(plan, peer, connectTo, publicKey),
     ...(connectTo === "" ? {} : { [`conf.d/${node}.conf`]: `ConnectTo = ${node}\n` }),
-    // With two carriers, a roaming member may use either, and the hosts do not know which. tinc knows when it is connected.
+    // With two carriers, a roaming member may use either, and the hosts do not know which. tinc
+    // knows when it is connected.
     ...(peer.reachableAt === "" && plan.carriers.length > 1
       ? {
           [`hosts/${node}-up`]: `#!/bin/sh\nip route replace ${route}\n`,
@@ -101,17 +102,21 @@ function renderTincConf(member: MeshMember): string {
     // A node may only claim the addresses that its file on this host gives it.
     "StrictSubnets = yes",
     `PingInterval = ${keepaliveSeconds}`,
-    // tinc's default of 900 could keep a host disconnected for a quarter of an hour after a longer outage.
+    // tinc's default of 900 could keep a host disconnected for a quarter of an hour after a longer
+    // outage.
     "MaxTimeout = 20",
     "Cipher = aes-256-cbc",
     "Digest = sha256",
-    // tinc's default of 4 can be guessed; more than 12 would exceed WireGuard's overhead, which the MTU is based on.
+    // tinc's default of 4 can be guessed; more than 12 would exceed WireGuard's overhead, which the
+    // MTU is based on.
     "MACLength = 12",
     "",
   ].join("\n");
 }
 
-/** @param reachableAt address to connect to; "" if the member connects first, and in its own file */
+/**
+ * @param reachableAt address to connect to; "" if the member connects first, and in its own file
+ */
 function renderHostFile(
   plan: MeshPlan,
   member: MeshMember,

@@ -3,8 +3,8 @@ import { endpoint, type MeshMember, type MeshPlan, type RoamingMember } from "./
 import { routeAtUp, settingsAtUp } from "./render-up";
 
 /**
- * /etc/wireguard/wg0.conf of a managed host, without peers. Each peer has a file of its own, so that one can be added or
- * removed while the interface stays up.
+ * /etc/wireguard/wg0.conf of a managed host, without peers. Each peer has a file of its own, so
+ * that one can be added or removed while the interface stays up.
  *
  * @see wg-quick(8), CONFIGURATION
  */
@@ -22,8 +22,9 @@ export function renderInterface(plan: MeshPlan, privateKey: string): string {
 }
 
 /**
- * The unit that runs after each start of `wg-quick`, and gives the interface its address, routes and peers. PostUp cannot
- * do that where AppArmor confines `wg-quick`, as in Ubuntu 26.04: it may run neither sed nor sleep, nor read /etc/croft.
+ * The unit that runs after each start of `wg-quick`, and gives the interface its address, routes
+ * and peers. PostUp cannot do that where AppArmor confines `wg-quick`, as in Ubuntu 26.04: it may
+ * run neither sed nor sleep, nor read /etc/croft.
  *
  * @see systemd.service(5), "Command lines"
  */
@@ -38,7 +39,8 @@ export function renderSetupUnit(plan: MeshPlan, host: MeshMember): string {
     routeAtUp(plan, host, name),
     `${eachPeer} [ ! -e "$peer" ] || sed /^Endpoint/d "$peer" | wg addconf ${name} /dev/stdin || true; done`,
   ];
-  // A name may not resolve until the router or the peer is up too, so endpoints follow in the background.
+  // A name may not resolve until the router or the peer is up too, so endpoints follow in the
+  // background.
   const endpoints = `${eachPeer} until [ ! -e "$peer" ] || WG_ENDPOINT_RESOLUTION_RETRIES=0 wg addconf ${name} "$peer"; do sleep 30; done & done; wait`;
   return [
     "[Unit]",
@@ -57,7 +59,8 @@ export function renderSetupUnit(plan: MeshPlan, host: MeshMember): string {
 }
 
 /**
- * The complete configuration of a roaming member, for `wg-quick` or an application that reads its format.
+ * The complete configuration of a roaming member, for `wg-quick` or an application that reads its
+ * format.
  *
  * @param publicKeys of the managed hosts, by name
  * @see wg-quick(8), CONFIGURATION
@@ -82,7 +85,8 @@ export function renderRoaming(
     `PublicKey = ${publicKeys[peer.name]}`,
     `Endpoint = ${endpoint(connectTo, plan.port)}`,
     `AllowedIPs = ${routes.join(", ")}`,
-    // A roaming member is behind routers that forget idle connections: without this, no host could reach it.
+    // A roaming member is behind routers that forget idle connections: without this, no host could
+    // reach it.
     `PersistentKeepalive = ${keepaliveSeconds}`,
     "",
   ]);

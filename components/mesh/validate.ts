@@ -74,8 +74,9 @@ function forwarding(kind: Carrier | "both", to: string): string {
 }
 
 /**
- * A host behind NAT connects to the hosts that are not, and cannot reach a private address in another home. This is only a
- * warning, since its router may be inside their network, as the routers between an overlay's machines are.
+ * A host behind NAT connects to the hosts that are not, and cannot reach a private address in
+ * another home. This is only a warning, since its router may be inside their network, as the
+ * routers between an overlay's machines are.
  */
 function privateWarnings(
   { hosts, inventory, isRefused }: Draft,
@@ -110,8 +111,8 @@ function privateWarnings(
 }
 
 /**
- * A laptop that is away reaches the hosts at home through one on the internet. With WireGuard, that relays only to hosts
- * that are declared to be behind a router.
+ * A laptop that is away reaches the hosts at home through one on the internet. With WireGuard, that
+ * relays only to hosts that are declared to be behind a router.
  */
 function unrelayedFindings({ hosts, inventory, isRefused }: Draft): Finding[] {
   const peers = Object.entries(inventory.peers ?? {});

@@ -61,8 +61,8 @@ export class WireguardMesh extends pulumi.ComponentResource implements CarrierMe
             dependsOn: [
               // Peers are added to running interfaces.
               ...pairs.map(({ host }) => this.interfaces[host]!),
-              // Others send to the relay once they know it. It must forward by then, and forwarding is enabled before its
-              // interface is created.
+              // Others send to the relay once they know it. It must forward by then, and forwarding
+              // is enabled before its interface is created.
               ...(member.name === plan.relay ? [this.interfaces[member.name]!] : []),
             ],
           },
@@ -73,7 +73,9 @@ export class WireguardMesh extends pulumi.ComponentResource implements CarrierMe
     this.registerOutputs({ roaming: this.roaming });
   }
 
-  /** One key per member. Ed25519, since the `tls` provider has no X25519; both halves are converted. */
+  /**
+   * One key per member. Ed25519, since the `tls` provider has no X25519; both halves are converted.
+   */
   private keys(name: string, plan: MeshPlan): KeysByMember {
     return Object.fromEntries(
       [...plan.hosts, ...plan.roaming].map((member) => {

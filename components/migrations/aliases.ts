@@ -1,7 +1,10 @@
 /** The URNs under which a stored state may have a resource. */
 import * as pulumi from "@pulumi/pulumi";
 
-/** A state may have a provider for each layer. Only one can become the site's; the others' objects move over unchanged. */
+/**
+ * A state may have a provider for each layer. Only one can become the site's; the others' objects
+ * move over unchanged.
+ */
 export const apiProviderAliases = (site: pulumi.Resource): pulumi.Alias[] => [
   { name: "releases", parent: pulumi.createUrn("releases", "croft:releases:Releases", site) },
 ];

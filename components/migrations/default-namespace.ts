@@ -1,4 +1,7 @@
-/** A chart without a `namespace` may have been installed in `default`, where its release and its volumes are still found. */
+/**
+ * A chart without a `namespace` may have been installed in `default`, where its release and its
+ * volumes are still found.
+ */
 import type { Site } from "../../inventory/site";
 import type { Reader } from "../../provider/kind";
 import { findFolders, type Locations } from "../data/volumes/live/folders";

@@ -1,4 +1,7 @@
-/** Digests that stored states have as inputs. What goes into them keeps its form, or every site would show a change. */
+/**
+ * Digests that stored states have as inputs. What goes into them keeps its form, or every site
+ * would show a change.
+ */
 import type { Site } from "../../inventory/site";
 import { sha256 } from "../../provider/text";
 import { chartDigest } from "../releases/charts/digest";
@@ -6,7 +9,10 @@ import { chartDigest } from "../releases/charts/digest";
 /** Of Croft's own chart, for a release without jobs: it leaves out the template of CronJobs. */
 export const digestWithoutJobs = (chart: string) => chartDigest(chart, ["templates/cronjobs.yaml"]);
 
-/** It changes whenever the release's own Services may have. A single route is `page`, and fields that no Service depends on are left out. */
+/**
+ * It changes whenever the release's own Services may have. A single route is `page`, and fields
+ * that no Service depends on are left out.
+ */
 export function fingerprintOf(
   { pages, ...release }: Site["releases"][number],
   chartDigest: string | undefined,

@@ -1,6 +1,7 @@
 /**
- * A stored state may have a chart that Helm has waited for, although it has no hook that needs this. Its `skipAwait` changes only with
- * its next edit. On its own, that input would make Helm upgrade the release, and perhaps generate another password.
+ * A stored state may have a chart that Helm has waited for, although it has no hook that needs
+ * this. Its `skipAwait` changes only with its next edit. On its own, that input would make Helm
+ * upgrade the release, and perhaps generate another password.
  */
 import { mask } from "../../provider/ssh/mask";
 import { sha256 } from "../../provider/text";
@@ -21,7 +22,10 @@ export function declarationDigest(
   return sha256(JSON.stringify(leaves)).slice(0, 16);
 }
 
-/** For the inputs and the outputs of its ReleaseObjects. The digest is empty unless the chart was taken over from such a state. */
+/**
+ * For the inputs and the outputs of its ReleaseObjects. The digest is empty unless the chart was
+ * taken over from such a state.
+ */
 export function takenOverAs(stored: ReleaseObjectsInputs): { takenOverAs: string } {
   if (stored.takenOverAs !== undefined) return { takenOverAs: stored.takenOverAs };
   const chart: Partial<ChartInputs> | false = stored.chart;

@@ -1,6 +1,9 @@
 import { claimMounts, type DataVolumes, type Source, storedMounts } from "../releases/data/mounts";
 
-/** The `mounts` of a ReleaseData that was stored without them. It has no host of a `path`, and of a chart only the names of its claims. */
+/**
+ * The `mounts` of a ReleaseData that was stored without them. It has no host of a `path`, and of a
+ * chart only the names of its claims.
+ */
 export function formerMounts(
   volumes: DataVolumes,
   declared: { readonly volumes: DataVolumes; readonly mounts: DataVolumes },

@@ -31,7 +31,10 @@ export class ChartParts {
     this.plan = planChart(args.site, args.artifacts, release);
   }
 
-  /** For its ReleaseObjects. Only the secret parts are outputs, so that the others stay readable in the state. */
+  /**
+   * For its ReleaseObjects. Only the secret parts are outputs, so that the others stay readable in
+   * the state.
+   */
   inputs(secrets: pulumi.Output<string[]>): ChartInputs | undefined {
     const registries = chartImages(this.release).map(({ reference }) => registryOf(reference));
     const logins = loginsFor(this.args.site, registries, this.args.secrets);

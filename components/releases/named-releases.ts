@@ -1,6 +1,9 @@
 import { words } from "../../provider/text";
 
-/** By this variable, `croft up RELEASE...` tells the provider which entries of shared resources it may change. */
+/**
+ * By this variable, `croft up RELEASE...` tells the provider which entries of shared resources it
+ * may change.
+ */
 export const namedReleasesVariable = "CROFT_NAMED_RELEASES";
 
 /** Empty in a run for the whole site. */

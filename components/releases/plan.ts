@@ -13,17 +13,24 @@ export interface ReleasePlan {
   readonly namespace: string;
   readonly chart: string;
   readonly values: Readonly<Record<string, unknown>>;
-  /** For Croft's own chart, which fills in secrets itself: the release that names them. @default absent: another chart */
+  /**
+   * For Croft's own chart, which fills in secrets itself: the release that names them.
+   * @default absent: another chart
+   */
   readonly secretsOf?: string;
-  /** For Croft's own chart: the registries whose logins its image pull secret has. @default absent: it has none */
+  /**
+   * For Croft's own chart: the registries whose logins its image pull secret has.
+   * @default absent: it has none
+   */
   readonly registries?: readonly string[];
   /** Names of the releases that must be installed before this one. */
   readonly after: readonly string[];
 }
 
 /**
- * Assigns Croft's own chart to releases from images. The same chart creates the Secrets of any other chart, in a separate
- * release before it, because they must exist first, in a namespace that Helm creates.
+ * Assigns Croft's own chart to releases from images. The same chart creates the Secrets of any
+ * other chart, in a separate release before it, because they must exist first, in a namespace that
+ * Helm creates.
  *
  * @param ownChart path of charts/programs
  */
@@ -54,7 +61,8 @@ export function withCharts(
 }
 
 /**
- * By release. A published chart has none, since it never changes without its version, and may forbid values that it does not know.
+ * By release. A published chart has none, since it never changes without its version, and may
+ * forbid values that it does not know.
  */
 export function chartDigests(
   releases: readonly ChartRelease[],
@@ -74,7 +82,8 @@ export function chartDigests(
 /**
  * The releases in the inventory's order, except that those named in an `after` move up before it.
  *
- * @param digests hex SHA-256 of the project's own charts by release name. It becomes the value `global.chartDigest`, which
+ * @param digests hex SHA-256 of the project's own charts by release name. It becomes the value
+ * `global.chartDigest`, which
  *   no template reads, so that an edited chart shows as a difference in the preview
  */
 export function planReleases(

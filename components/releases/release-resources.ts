@@ -1,4 +1,5 @@
-// Imported by module: the whole package also loads code that reads and renders YAML, a third of Croft's start-up time.
+// Imported by module: the whole package also loads code that reads and renders YAML, a third of
+// Croft's start-up time.
 import { Release as HelmRelease } from "@pulumi/kubernetes/helm/v3/release";
 import * as pulumi from "@pulumi/pulumi";
 import { collapsed } from "../../provider/resource";
@@ -64,8 +65,9 @@ export function createRelease(
     chart: chartInputs && pulumi.output(chartInputs),
     slot,
   };
-  // It follows the ReleaseObjects, since Helm patches from one revision to the next. What was edited in between may make the patch
-  // invalid (two ports with one node port), and every later run would fail on it too.
+  // It follows the ReleaseObjects, since Helm patches from one revision to the next. What was
+  // edited in between may make the patch invalid (two ports with one node port), and every later
+  // run would fail on it too.
   const installed = installations.add(installation, objects, (options) => {
     const helm = new HelmRelease(resourceName, helmInputs(declared, objects, isTakenOver), {
       parent,
@@ -85,7 +87,10 @@ export function createRelease(
 
 type Declared = ReturnType<typeof declare>;
 
-/** What several of a release's resources have among their inputs. `release` is undefined for the Secret of a chart. */
+/**
+ * What several of a release's resources have among their inputs. `release` is undefined for the
+ * Secret of a chart.
+ */
 function declare(resourceName: string, plan: ReleasePlan, shared: Shared) {
   const { site, charts, secretValues } = shared;
   const release = site.releases.find(({ name }) => name === plan.name);
@@ -95,7 +100,8 @@ function declare(resourceName: string, plan: ReleasePlan, shared: Shared) {
   };
   const { metadata, postRenderer } =
     plan.secretsOf === undefined ? charts.ofReleases[plan.name]! : charts.own;
-  // A secret from another resource may be unknown in a preview, which must still tell an edit from an upgrade.
+  // A secret from another resource may be unknown in a preview, which must still tell an edit from
+  // an upgrade.
   const written = versionsOf(metadata, plan.values);
   const versions =
     mentionsIn(written).length === 0
@@ -166,7 +172,8 @@ function helmInputs(
     // The plugin cannot end Helm's wait at a failure, so the ReleaseCheck waits instead.
     ...(!declared.isChart && { skipAwait: true }),
     ...(declared.chartInputs?.helmWaits === false && { skipAwait: skipsWait(isTakenOver) }),
-    // A second attempt to install finds the name taken by the first. Helm reuses only the name of a failed release.
+    // A second attempt to install finds the name taken by the first. Helm reuses only the name of a
+    // failed release.
     replace: true,
   };
 }

@@ -18,7 +18,10 @@ export interface ReleasesArgs {
   readonly provider: Provider;
   readonly clusterName: string;
   readonly kubeconfig: pulumi.Input<string>;
-  /** Other URLs of the same API, in case the kubeconfig's does not answer. All their certificates hold `serverName`. */
+  /**
+   * Other URLs of the same API, in case the kubeconfig's does not answer. All their certificates
+   * hold `serverName`.
+   */
   readonly otherServers: readonly string[];
   readonly serverName: string;
   readonly site: Site;
@@ -32,7 +35,10 @@ export interface ReleasesArgs {
   readonly built?: ReadonlyMap<string, pulumi.Resource> | undefined;
   /** What containers with `trustSiteCa` mount. @default none */
   readonly caBundles?: readonly pulumi.Resource[] | undefined;
-  /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
+  /**
+   * The host that backs up releases, and what it needs for that.
+   * @default absent: no release is backed up
+   */
   readonly backups?:
     { readonly host: Host; readonly ready: readonly pulumi.Resource[] } | undefined;
 }
@@ -40,13 +46,14 @@ export interface ReleasesArgs {
 /**
  * The site's Helm releases.
  *
- * Creates: the ReleaseData, the DiskLinks and the ChartVolumes; for each release the ReleaseObjects, which restore what its last
- * revision created and prepare an upgrade, and the Helm release itself. A chart with secrets has another such pair before it,
- * for their Secret. A ReleaseCheck follows. A chart may have ReleaseCrds and
- * ChartSecrets.
+ * Creates: the ReleaseData, the DiskLinks and the ChartVolumes; for each release the
+ * ReleaseObjects, which restore what its last revision created and prepare an upgrade, and the Helm
+ * release itself. A chart with secrets has another such pair before it, for their Secret. A
+ * ReleaseCheck follows. A chart may have ReleaseCrds and ChartSecrets.
  *
- * Delete uninstalls them, each before those that it waited for, even if the whole site is destroyed: a release left running would write to
- * storage that is being removed, and its disruption budget would block the drain of every node.
+ * Delete uninstalls them, each before those that it waited for, even if the whole site is
+ * destroyed: a release left running would write to storage that is being removed, and its
+ * disruption budget would block the drain of every node.
  */
 export class Releases extends pulumi.ComponentResource {
   static readonly type = "croft:releases:Releases";
@@ -90,8 +97,8 @@ export class Releases extends pulumi.ComponentResource {
     ]);
     const shared = { ...args, parent: this, secretValues, installations };
     for (const plan of plans) {
-      // Without the releases before, the cluster may lack custom resources that the chart uses. Without nodes and
-      // storage, the release would wait for pods that cannot start.
+      // Without the releases before, the cluster may lack custom resources that the chart uses.
+      // Without nodes and storage, the release would wait for pods that cannot start.
       const before = plan.after.flatMap((earlier) => checks.get(earlier)!);
       const prerequisites = before.length === 0 ? [...guarded, ...bindings] : before;
       const installed = createRelease(`${name}-${plan.name}`, plan, prerequisites, shared);

@@ -17,7 +17,10 @@ import { renderProbes } from "./render/probes";
 import { filled, literally, type RenderContext, type Values } from "./render/values";
 import { mentionOf, mentionsIn, ownSecretOf } from "./secrets/secrets";
 
-/** The values of charts/programs, which refer to secrets but contain none. `texts` are the contents of Secrets, by name. */
+/**
+ * The values of charts/programs, which refer to secrets but contain none. `texts` are the contents
+ * of Secrets, by name.
+ */
 export function renderContainers(containers: readonly Container[], context: RenderContext): Values {
   const volumes = containers.flatMap(({ volumes }) => volumes);
   const leaders = containers.filter(({ name, pod }) => name === pod);
@@ -48,8 +51,9 @@ export function renderSecret(release: string, names: readonly string[]): Values 
 }
 
 /**
- * A job runs `beside` the pod whose volume it shares, because file locks and shared memory, as SQLite uses them, work only on
- * one node. It is a second writer on purpose, so it has no `ownClaims`.
+ * A job runs `beside` the pod whose volume it shares, because file locks and shared memory, as
+ * SQLite uses them, work only on one node. It is a second writer on purpose, so it has no
+ * `ownClaims`.
  */
 function renderJob(leader: Container, all: readonly Container[], context: RenderContext): Values {
   const members = all.filter(({ pod }) => pod === leader.name);
@@ -119,8 +123,9 @@ function renderPod(leader: Container, all: readonly Container[], context: Render
 }
 
 /**
- * The names of a pod's init containers and of its other containers, in the order in which the kubelet starts them. The owner of
- * the network comes first. A sidecar is an init container that keeps running.
+ * The names of a pod's init containers and of its other containers, in the order in which the
+ * kubelet starts them. The owner of the network comes first. A sidecar is an init container that
+ * keeps running.
  */
 function startOrder(leader: Container, members: readonly Container[]): Values {
   if (members.length === 1) return {};
@@ -151,14 +156,18 @@ function writtenClaims(containers: readonly Container[]): string[] {
   ];
 }
 
-/** Fields of a container, besides `memory`, `memoryRequest`, `cpu`, `ports` and `environment`, which the chart expands. */
+/**
+ * Fields of a container, besides `memory`, `memoryRequest`, `cpu`, `ports` and `environment`, which
+ * the chart expands.
+ */
 function renderContainer(container: Container, context: RenderContext): Values {
   const { name, memory, ports, user, devices } = container;
   const variables = Object.entries(container.environment);
   const plain = variables.filter((variable) => !isSecret(variable));
   return filled({
     image: context.imageOf(container),
-    // Kubernetes pulls `latest` at every start, even beside a digest, so the container could not start while the registry is down.
+    // Kubernetes pulls `latest` at every start, even beside a digest, so the container could not
+    // start while the registry is down.
     imagePullPolicy: container.image.tag === "latest" && "IfNotPresent",
     memory: memory !== unlimited && memory,
     memoryRequest: container.memoryRequest,

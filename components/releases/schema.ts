@@ -30,9 +30,14 @@ export interface Release extends Reach, ChartSettings {
   readonly namespace: string;
   /** Whether it is a chart that does not write its `namespace`. @default absent: it is not */
   readonly hasImpliedNamespace?: true;
-  /** Path of a chart directory or .tgz, relative to the project. @default absent: it has `programs` */
+  /**
+   * Path of a chart directory or .tgz, relative to the project. @default absent: it has `programs`
+   */
   readonly chart?: string;
-  /** The folder of plain manifests that `withRenderedCharts` has made this chart from. @default absent: none */
+  /**
+   * The folder of plain manifests that `withRenderedCharts` has made this chart from.
+   * @default absent: none
+   */
   readonly manifests?: string;
   /** From `withRenderedCharts`. @default absent: nothing is known about the chart's objects */
   readonly rendering?: Rendering;
@@ -159,7 +164,10 @@ export const releasesSection = section(
 
 type ReleaseConfig = z.infer<typeof release>;
 
-/** The releases from charts that the schema accepts. @param inventory as parsed from YAML; it may have faults */
+/**
+ * The releases from charts that the schema accepts.
+ * @param inventory as parsed from YAML; it may have faults
+ */
 export function chartReleasesIn(inventory: unknown): Release[] {
   return Object.entries(valueAt(inventory, ["releases"]) ?? {}).flatMap(([name, written]) => {
     const { data } = release.safeParse(written);
@@ -189,7 +197,10 @@ function releaseOf([name, release]: [string, ReleaseConfig]): Release {
   };
 }
 
-/** Containers have names like "db", which would collide in a shared namespace, and a chart is best isolated in its own. */
+/**
+ * Containers have names like "db", which would collide in a shared namespace, and a chart is best
+ * isolated in its own.
+ */
 export function namespaceOf(name: string, { namespace }: Pick<ReleaseConfig, "namespace">): string {
   return namespace ?? name;
 }
@@ -208,8 +219,9 @@ function chartOf(url: string, version: string | undefined): Pick<Release, "chart
 }
 
 /**
- * Helm's values without the keys that are null inside a list. Pulumi's plugin panics on one when the list changes. Helm replaces a list
- * whole, so unlike a null elsewhere, it deletes no default of the chart.
+ * Helm's values without the keys that are null inside a list. Pulumi's plugin panics on one when
+ * the list changes. Helm replaces a list whole, so unlike a null elsewhere, it deletes no default
+ * of the chart.
  * @see pulumi-kubernetes, issue 4734
  */
 function withoutNullsInLists<Value>(value: Value, isInList = false): Value {

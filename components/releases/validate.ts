@@ -164,7 +164,10 @@ function valueFindings(value: unknown, path: Path): Finding[] {
   return inner.flatMap(([step, item]) => valueFindings(item, [...path, step]));
 }
 
-/** Croft adds the chart's digest to the chart's `global` values, so that an edited chart shows as a difference. */
+/**
+ * Croft adds the chart's digest to the chart's `global` values, so that an edited chart shows as a
+ * difference.
+ */
 function globalFindings(values: object, path: Path): Finding[] {
   const shared = ownValue(values as Record<string, unknown>, "global") ?? {};
   if (!isMapping(shared))

@@ -9,13 +9,17 @@ export interface HostCommandArgs {
   readonly script: OwnScript;
 }
 
-/** Starts main.ts from a site's folder or from a clone, with the same command line on every workstation. */
+/**
+ * Starts main.ts from a site's folder or from a clone, with the same command line on every
+ * workstation.
+ */
 const start =
   'croft=node_modules/croft; [ -d $croft ] || croft=.; exec node $croft/dist/components/scripts/main.js "$0"';
 
 /**
- * One script on one host. It is a local command that uses Croft's own SSH, since a remote one keeps the private key in the
- * state, knows one jump host at most, runs again when an address changes, and connects to the old one to delete.
+ * One script on one host. It is a local command that uses Croft's own SSH, since a remote one keeps
+ * the private key in the state, knows one jump host at most, runs again when an address changes,
+ * and connects to the old one to delete.
  */
 export class HostCommand extends Command {
   static readonly type = "command:local:Command";
@@ -37,8 +41,8 @@ export class HostCommand extends Command {
       // Its error repeats all that it prints.
       logging: "none",
     };
-    // While the host is offline or stopped, an existing resource keeps its inputs and a new one has no command. Both
-    // differ once it is back.
+    // While the host is offline or stopped, an existing resource keeps its inputs and a new one has
+    // no command. Both differ once it is back.
     const away = host.state !== "present";
     const waiting: CommandArgs = { environment: { CROFT_WAITS_FOR: host.name } };
     super(name, away ? waiting : inputs, {

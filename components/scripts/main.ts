@@ -1,7 +1,8 @@
 /**
- * The entry point that the command plugin starts on the workstation. The plugin cancels a command with SIGKILL, which a
- * host cannot tell from a lost connection, so its script would keep running. The work is therefore done by a child, which
- * outlives this process and stops the script. The plugin waits for that, because the child holds its output pipes.
+ * The entry point that the command plugin starts on the workstation. The plugin cancels a command
+ * with SIGKILL, which a host cannot tell from a lost connection, so its script would keep running.
+ * The work is therefore done by a child, which outlives this process and stops the script. The
+ * plugin waits for that, because the child holds its output pipes.
  */
 import { fork } from "node:child_process";
 

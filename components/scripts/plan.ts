@@ -11,11 +11,17 @@ export function planScripts({ scripts = [] }: Site, host: Host): OwnScript[] {
   );
 }
 
-/** The environment in which the plugin starts main.ts. A change of it is an update, so it has no address and no path. */
+/**
+ * The environment in which the plugin starts main.ts. A change of it is an update, so it has no
+ * address and no path.
+ */
 export type ScriptEnvironment = {
   readonly CROFT_STACK: string;
   readonly CROFT_HOST: string;
-  /** A host with another key may have been reinstalled, so Croft checks whether it has run the script. */
+  /**
+   * A host with another key may have been reinstalled, so Croft checks whether it has run the
+   * script.
+   */
   readonly CROFT_HOST_KEY: string;
   readonly CROFT_SCRIPT: string;
   readonly CROFT_CREATE: string;

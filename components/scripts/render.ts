@@ -3,8 +3,9 @@ import { shellScripts } from "../../provider/shell-file";
 import type { OwnScript } from "./schema";
 
 /**
- * Where a host keeps what undoes a script. It is one of the host's own files and runs when that is removed, because the
- * script's resource may be long gone by then, and does not know how to reach a host that has left the inventory.
+ * Where a host keeps what undoes a script. It is one of the host's own files and runs when that is
+ * removed, because the script's resource may be long gone by then, and does not know how to reach a
+ * host that has left the inventory.
  */
 export const removalFile = (name: string): string => `${onRemoval.folder}/script-${name}`;
 

@@ -1,4 +1,7 @@
-/** The child of main.ts: runs one script on one host, over the same SSH transport as all other changes. */
+/**
+ * The child of main.ts: runs one script on one host, over the same SSH transport as all other
+ * changes.
+ */
 import { loadSite } from "../../inventory/load";
 import { inventoryOf, projectFolder } from "../../inventory/project";
 import type { Host } from "../../inventory/site";

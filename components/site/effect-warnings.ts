@@ -18,8 +18,9 @@ import { Entrances } from "../addons/ports/kinds/entrances/resource";
 import { ReleaseObjects } from "../releases/kinds/release-objects/resource";
 
 /**
- * Has Pulumi's own output warn of what destroys data or exposes something, where Croft's provider cannot see it: the steps of
- * Kubernetes objects, and the site's `exposure`. It also tells the provider what is declared, from which the deletions follow.
+ * Has Pulumi's own output warn of what destroys data or exposes something, where Croft's provider
+ * cannot see it: the steps of Kubernetes objects, and the site's `exposure`. It also tells the
+ * provider what is declared, from which the deletions follow.
  */
 export class EffectWarnings {
   /** A unit test has none, and need not mock what is asked of it here. */
@@ -33,8 +34,9 @@ export class EffectWarnings {
   constructor(private readonly site: Site) {}
 
   /**
-   * For the options of the site's component. A hook for deletions would make `pulumi destroy` fail, since that runs no program.
-   * A Helm release has hooks of its own, and its ReleaseObjects describe it.
+   * For the options of the site's component. A hook for deletions would make `pulumi destroy` fail,
+   * since that runs no program. A Helm release has hooks of its own, and its ReleaseObjects
+   * describe it.
    */
   readonly watch: pulumi.ResourceTransformation = ({ resource, type, props, opts }) => {
     this.resources.push(resource);
@@ -48,8 +50,9 @@ export class EffectWarnings {
 
   /**
    * Call it after the last resource.
-   * @returns the `exposure` for the component's outputs, with which the next run compares its own. The engine saves those also in a
-   * run with `--target`, so it lacks the new openings that this run leaves out.
+   * @returns the `exposure` for the component's outputs, with which the next run compares its own.
+   * The engine saves those also in a run with `--target`, so it lacks the new openings that this
+   * run leaves out.
    */
   async finish(component: pulumi.Resource, exposure: Exposure): Promise<Exposure | undefined> {
     const applied = this.hasEngine ? await this.warnOfRest(component, exposure) : exposure;
@@ -135,7 +138,10 @@ async function formerExposure(urn: string): Promise<Exposure> {
   return state?.exposure ?? {};
 }
 
-/** With the marks by which descriptions know a secret or an unknown value. A hook gets a secret as an output. */
+/**
+ * With the marks by which descriptions know a secret or an unknown value. A hook gets a secret as
+ * an output.
+ */
 function asInEvents(value: unknown): unknown {
   if (pulumi.Output.isInstance(value)) return { [SIGNATURE_KEY]: SECRET_SIGNATURE };
   if (pulumi.isUnknown(value)) return UNKNOWN;

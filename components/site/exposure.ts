@@ -15,7 +15,10 @@ interface Port extends Opening {
   readonly protocol: "tcp" | "udp";
 }
 
-/** Everything that the site opens to the internet: the firewalls' ports, the router's, and the public web apps. */
+/**
+ * Everything that the site opens to the internet: the firewalls' ports, the router's, and the
+ * public web apps.
+ */
 export function planExposure(site: Site): Exposure {
   const at = (where: string, ports: readonly Port[]) =>
     ports.map(

@@ -9,7 +9,10 @@ import { cephKey } from "./keys";
 import { CephClient } from "./kinds/ceph-client/resource";
 import { renderClientFiles } from "./render";
 
-/** The clients of the CephFS, with their keys: one for all nodes, one that fences them, and one for each roaming peer. */
+/**
+ * The clients of the CephFS, with their keys: one for all nodes, one that fences them, and one for
+ * each roaming peer.
+ */
 export function createClients(name: string, site: Site, ceph: Ceph) {
   const { cluster, plan, members, fsid, inside } = ceph;
   const { filesystem } = site.storage!;
@@ -40,8 +43,8 @@ export function createClients(name: string, site: Site, ceph: Ceph) {
   ];
   const roaming = Object.fromEntries(
     filesystem.peers.map((peer) => {
-      // Each peer has its own client, so that its access can be revoked separately. The dot sets its name apart from the
-      // nodes' client and Ceph's own users.
+      // Each peer has its own client, so that its access can be revoked separately. The dot sets
+      // its name apart from the nodes' client and Ceph's own users.
       const own = `${filesystem.name}.${peer}`;
       const ownKey = pulumi.secret(key(`client-${peer}`).privateKeyOpenssh.apply(cephKey));
       clientOf(own, ownKey);

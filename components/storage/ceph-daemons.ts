@@ -48,9 +48,9 @@ export function createCluster(
     ]),
   );
   const names = plan.hosts.map((host) => host.name);
-  // Each host lists its own dependencies, although the cluster already depends on all of them. When a host leaves, its
-  // binaries, the orchestrator's key and the mesh must outlive whatever uses them, and the engine orders deletions only by
-  // the dependencies of the deleted resources.
+  // Each host lists its own dependencies, although the cluster already depends on all of them. When
+  // a host leaves, its binaries, the orchestrator's key and the mesh must outlive whatever uses
+  // them, and the engine orders deletions only by the dependencies of the deleted resources.
   const prerequisites = (host: Host) => [...prepared[host.name]!.ready, ...mesh.between(names)];
   const cluster = new CephCluster(
     name,
@@ -70,12 +70,14 @@ export function createCluster(
     },
     {
       parent,
-      // The first monitor binds to a mesh address, and the second one contacts it there as soon as it starts.
+      // The first monitor binds to a mesh address, and the second one contacts it there as soon as
+      // it starts.
       dependsOn: plan.hosts.flatMap(prerequisites),
       protect: !erase,
     },
   );
-  // Deleting the cluster deletes everything inside it. Deleting the parts first would drain one OSD after another.
+  // Deleting the cluster deletes everything inside it. Deleting the parts first would drain one OSD
+  // after another.
   const inside = { parent, deletedWith: cluster };
   return { cluster, plan, members, fsid, inside, prerequisites };
 }
@@ -86,13 +88,15 @@ export function createDaemons(name: string, { site, hosts }: CephStorageArgs, ce
   const joined: CephHost[] = [];
   for (const host of plan.hosts) {
     const inputs = { members, fsid, ...hostInputs(plan, host, hosts[host.name]!) };
-    // Storage hosts join, change and leave one at a time: two that leave at once could take the last copies.
+    // Storage hosts join, change and leave one at a time: two that leave at once could take the
+    // last copies.
     const dependsOn = [cluster, ...joined.slice(-1), ...prerequisites(host)];
     joined.push(new CephHost(`${name}-${host.name}`, inputs, { ...inside, dependsOn }));
   }
 
-  // Daemons can only be placed on hosts that the orchestrator knows. The services are created in parallel: the
-  // orchestrator deploys daemons on several hosts at once, and requests to it are sent one at a time.
+  // Daemons can only be placed on hosts that the orchestrator knows. The services are created in
+  // parallel: the orchestrator deploys daemons on several hosts at once, and requests to it are
+  // sent one at a time.
   const onHosts = { ...inside, dependsOn: joined };
   const services = plan.services.map(
     (service) =>
@@ -107,8 +111,8 @@ export function createDaemons(name: string, { site, hosts }: CephStorageArgs, ce
         onHosts,
       ),
   );
-  // OSDs are created in parallel too, since none holds data yet. Later removals wait for the cluster to be healthy
-  // again after each one, which the kind itself ensures.
+  // OSDs are created in parallel too, since none holds data yet. Later removals wait for the
+  // cluster to be healthy again after each one, which the kind itself ensures.
   const osds = plan.hosts.flatMap((host) =>
     host.disks.map(
       (disk) =>

@@ -28,23 +28,33 @@ export interface CephStorageArgs {
 }
 
 /**
- * Ceph on the hosts with the role storage, through cephadm, and its one filesystem on every node of the cluster.
+ * Ceph on the hosts with the role storage, through cephadm, and its one filesystem on every node of
+ * the cluster.
  *
- * Creates: keys for the orchestrator and the clients; a StorageHost per host; the CephCluster, created once; the CephHosts,
- * one after another; monitors, managers and metadata servers; a CephOsd per disk; the CephFS; its clients, one for all
- * nodes, one that fences them, and one for each roaming peer; the CephHealth, which waits until Ceph can be used; the
- * CephMetrics, if the site is monitored; the SharedFilesystem; the Fencing, the VirtualDisks and the ObjectStorage, if it has them.
+ * Creates: keys for the orchestrator and the clients; a StorageHost per host; the CephCluster,
+ * created once; the CephHosts, one after another; monitors, managers and metadata servers; a
+ * CephOsd per disk; the CephFS; its clients, one for all nodes, one that fences them, and one for
+ * each roaming peer; the CephHealth, which waits until Ceph can be used; the CephMetrics, if the
+ * site is monitored; the SharedFilesystem; the Fencing, the VirtualDisks and the ObjectStorage, if
+ * it has them.
  *
- * Delete unmounts the filesystem everywhere and then destroys the whole cluster. For that, `storage.erase` in the
- * inventory must contain the site's name; otherwise cluster and filesystem are protected, and the preview is refused.
+ * Delete unmounts the filesystem everywhere and then destroys the whole cluster. For that,
+ * `storage.erase` in the inventory must contain the site's name; otherwise cluster and filesystem
+ * are protected, and the preview is refused.
  */
 export class CephStorage extends pulumi.ComponentResource {
   static readonly type = "croft:storage:CephStorage";
-  /** What users of the filesystem need: it is healthy, mounted, and has its directories. Virtual disks are mounted too. */
+  /**
+   * What users of the filesystem need: it is healthy, mounted, and has its directories. Virtual
+   * disks are mounted too.
+   */
   readonly ready: readonly pulumi.Resource[];
   /** What pods and backups also need: no running mount can serve stale data. */
   readonly remounted: pulumi.Resource;
-  /** Files of the roaming peers that may mount the filesystem, by name and by path under /etc/ceph/; secret. */
+  /**
+   * Files of the roaming peers that may mount the filesystem, by name and by path under /etc/ceph/;
+   * secret.
+   */
   readonly roaming: Readonly<Record<string, pulumi.Output<ClientFiles>>>;
   /** @default absent: the site has no object storage */
   readonly objects?: ObjectStorage;
@@ -73,7 +83,8 @@ export class CephStorage extends pulumi.ComponentResource {
         },
         erase,
       },
-      // Without OSDs, the pools would wait for ever; so would the filesystem without a metadata server.
+      // Without OSDs, the pools would wait for ever; so would the filesystem without a metadata
+      // server.
       { ...inside, dependsOn: [...services, ...osds], protect: !erase },
     );
     const { clients, nodesKey, fencingKey, canFence, roaming } = createClients(name, site, ceph);

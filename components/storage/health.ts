@@ -96,7 +96,8 @@ function ceph(survey: Survey): Verdict {
     ].join(", "),
     problems: [
       ...(warnings.length === 0 ? [] : [{ subject: "storage", problem, advice }]),
-      // Ceph warns of each of these if it lasts, but it may take a minute to, and a warning may be muted.
+      // Ceph warns of each of these if it lasts, but it may take a minute to, and a warning may be
+      // muted.
       ...cephGaps(survey.site, facts).map((gap): Problem => ({
         ...blocking(`Ceph: ${gap}`),
         unlisted: true,
@@ -108,7 +109,8 @@ function ceph(survey: Survey): Verdict {
 /** What Ceph lacks of the daemons and copies that the inventory declares. */
 export function cephGaps(site: Site, facts: ClusterFacts): string[] {
   const { hosts, services } = planStorage(site)!;
-  // The inventory accepts the loss of redundancy then, and `patch` leaves all of Ceph's hosts alone.
+  // The inventory accepts the loss of redundancy then, and `patch` leaves all of Ceph's hosts
+  // alone.
   if (!hosts.every(isPresent)) return outagesOf(facts);
   const daemons = [
     ...facts.quorum.map((name) => `mon.${name}.`),

@@ -6,9 +6,9 @@ function derived(purpose: string, privateKey: string): Buffer {
 }
 
 /**
- * A client key in Ceph's own format, derived from a private key that is used for nothing else. It is known before
- * the cluster exists, and stays the same when the cluster is rebuilt. Little-endian: type 1 (AES), time of
- * creation (0), length 16, 16 bytes of secret.
+ * A client key in Ceph's own format, derived from a private key that is used for nothing else. It
+ * is known before the cluster exists, and stays the same when the cluster is rebuilt.
+ * Little-endian: type 1 (AES), time of creation (0), length 16, 16 bytes of secret.
  * @param client derives a different key for each of several clients
  * @see CryptoKey::encode in Ceph's auth/Crypto.cc
  */
@@ -30,7 +30,10 @@ export interface ObjectKeys {
   readonly secretKey: string;
 }
 
-/** Keys in the form that S3 clients expect, derived from a private key that is used for nothing else. */
+/**
+ * Keys in the form that S3 clients expect, derived from a private key that is used for nothing
+ * else.
+ */
 export function objectKeys(privateKey: string): ObjectKeys {
   const secret = derived("object secret", privateKey).subarray(0, 30).toString("base64");
   return {
@@ -41,8 +44,9 @@ export function objectKeys(privateKey: string): ObjectKeys {
 }
 
 /**
- * The cluster's fsid, a UUID of version 8 (RFC 9562, section 5.8), derived from the orchestrator's public key. It is
- * known before the cluster exists, and differs between stacks even if their sites have the same name.
+ * The cluster's fsid, a UUID of version 8 (RFC 9562, section 5.8), derived from the orchestrator's
+ * public key. It is known before the cluster exists, and differs between stacks even if their sites
+ * have the same name.
  */
 export function clusterId(publicKey: string): string {
   const bytes = derived("ceph cluster", publicKey).subarray(0, 16);

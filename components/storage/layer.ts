@@ -10,9 +10,9 @@ import { storageSection } from "./schema";
 import { storageFindings, storageListeners } from "./validate";
 
 /**
- * podman's package ships a CNI configuration that containerd would use until flannel's appears. dpkg is told
- * not to unpack it, because a file that is removed afterwards has existed for some seconds. Ceph's
- * containers use the host's network and need none.
+ * podman's package ships a CNI configuration that containerd would use until flannel's appears.
+ * dpkg is told not to unpack it, because a file that is removed afterwards has existed for some
+ * seconds. Ceph's containers use the host's network and need none.
  *
  * @see dpkg(1), --path-exclude
  */
@@ -21,8 +21,8 @@ const podmanExclusion = {
 };
 
 /**
- * needrestart would restart all of Ceph's daemons on this host at once, and on others too: hosts upgrade themselves at the
- * same hour.
+ * needrestart would restart all of Ceph's daemons on this host at once, and on others too: hosts
+ * upgrade themselves at the same hour.
  */
 const undisturbedCeph = {
   "/etc/needrestart/conf.d/50-croft-ceph.conf": "$nrconf{override_rc}{qr(^ceph-)} = 0;\n",

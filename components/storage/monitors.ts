@@ -16,8 +16,9 @@ const isBeside = (host: SomeHost, other: SomeHost) =>
   host.facing === other.facing && host.behind === other.behind;
 
 /**
- * The host whose monitor lets either of two storage hosts keep a quorum. The choice ignores `state`; otherwise the monitor
- * would move just when the quorum is short of a member. Nodes come first, since they are known to have the memory.
+ * The host whose monitor lets either of two storage hosts keep a quorum. The choice ignores
+ * `state`; otherwise the monitor would move just when the quorum is short of a member. Nodes come
+ * first, since they are known to have the memory.
  */
 export function tiebreakerOf<Some extends SomeHost>(
   hosts: readonly Some[],
@@ -36,16 +37,17 @@ export function tiebreakerOf<Some extends SomeHost>(
 }
 
 /**
- * A quorum needs a majority: an even number tolerates no more failures than one less, and more than five only add overhead.
+ * A quorum needs a majority: an even number tolerates no more failures than one less, and more than
+ * five only add overhead.
  */
 export function monitorsAmong(hosts: readonly Host[]): readonly Host[] {
   return hosts.slice(0, hosts.length >= 5 ? 5 : hosts.length >= 3 ? 3 : 1);
 }
 
 /**
- * Every change to the cluster's maps goes through the leader, so the leader should be where most monitors are. A tiebreaker
- * may be remote even if the inventory does not show it. The result is always a minority, so that every quorum can elect a
- * leader.
+ * Every change to the cluster's maps goes through the leader, so the leader should be where most
+ * monitors are. A tiebreaker may be remote even if the inventory does not show it. The result is
+ * always a minority, so that every quorum can elect a leader.
  */
 export function disallowedLeaders(monitors: readonly Host[]): string[] {
   const far = monitors.filter(

@@ -25,8 +25,8 @@ export interface ObjectStorageArgs {
  *
  * Creates: the pools; the gateways; a key and a user for each name.
  *
- * Delete stops the gateways and revokes the users' keys. The pools are kept, and with them all buckets, unless
- * `storage.erase` has the site's name.
+ * Delete stops the gateways and revokes the users' keys. The pools are kept, and with them all
+ * buckets, unless `storage.erase` has the site's name.
  */
 export class ObjectStorage extends pulumi.ComponentResource {
   static readonly type = "croft:storage:ObjectStorage";

@@ -10,7 +10,8 @@ export const objectsPort = 7480;
 export const store = "objects";
 
 /**
- * Pools that a gateway uses as long as nobody sets up zones. It would create them itself, but with Ceph's defaults.
+ * Pools that a gateway uses as long as nobody sets up zones. It would create them itself, but with
+ * Ceph's defaults.
  * @see docs.ceph.com, "Pools" of the object gateway
  */
 export const objectPools = [
@@ -32,8 +33,8 @@ export function gatewayHosts(site: Site): readonly Host[] {
 }
 
 /**
- * The S3 endpoint for hosts, pods and the home network: the virtual IP or a load balancer at home, or else a gateway there.
- * A host that faces the internet serves it to the mesh only.
+ * The S3 endpoint for hosts, pods and the home network: the virtual IP or a load balancer at home,
+ * or else a gateway there. A host that faces the internet serves it to the mesh only.
  * @returns undefined for a site without object storage
  */
 export function objectsUrl(site: Site): string | undefined {

@@ -6,7 +6,8 @@ import type { ServicePlan } from "./plan";
 export type ClientFiles = Readonly<Record<string, string>>;
 
 /**
- * Files for mounting the filesystem on a machine that Croft does not manage, named as `mount.ceph` and `ceph-fuse` expect.
+ * Files for mounting the filesystem on a machine that Croft does not manage, named as `mount.ceph`
+ * and `ceph-fuse` expect.
  * @param key the client's, a secret
  */
 export function renderClientFiles(
@@ -21,7 +22,10 @@ export function renderClientFiles(
   };
 }
 
-/** A service's specification, with the keys in the order in which `ceph orch ls --export` prints them. */
+/**
+ * A service's specification, with the keys in the order in which `ceph orch ls --export` prints
+ * them.
+ */
 export function renderSpecification({ service, hosts, port }: ServicePlan): string {
   const [type, ...id] = service.split(".");
   return [
@@ -37,8 +41,8 @@ export function renderSpecification({ service, hosts, port }: ServicePlan): stri
 }
 
 /**
- * /etc/containers/registries.conf.d/50-croft.conf: images of one registry are pulled from the mirror
- * under their upstream names, digests included.
+ * /etc/containers/registries.conf.d/50-croft.conf: images of one registry are pulled from the
+ * mirror under their upstream names, digests included.
  * @see containers-registries.conf(5)
  */
 export function renderRegistryMirror(upstream: string, mirror: string): string {

@@ -17,14 +17,20 @@ export const defaults = {
   /** Two copies can be lost without losing data. Also Ceph's default. */
   replicas: 3,
   filesystem: "home",
-  /** Long enough for a switch to restart, and short enough for an application to be back within five minutes. */
+  /**
+   * Long enough for a switch to restart, and short enough for an application to be back within five
+   * minutes.
+   */
   failoverSeconds: 180,
 } as const;
 
 /** The example in messages and in the reference. */
 export const exampleVersion = "20.2.6";
 
-/** The filesystem's metadata servers and its client have the same name. @see cephadm, MDSSpec; Ceph, "User Management" */
+/**
+ * The filesystem's metadata servers and its client have the same name.
+ * @see cephadm, MDSSpec; Ceph, "User Management"
+ */
 const filesystemName = text((value) => {
   const reason = labelReason(value);
   if (reason !== undefined) return reason;
@@ -129,8 +135,8 @@ const schema = z
       .describe("The site's shared filesystem (CephFS)."),
     failover: z
       .strictObject({
-        // Healthy kubelets can be silent for most of a minute when an API server dies. After more than the maximum,
-        // Kubernetes would evict the pods before their node is fenced.
+        // Healthy kubelets can be silent for most of a minute when an API server dies. After more
+        // than the maximum, Kubernetes would evict the pods before their node is fenced.
         afterSeconds: z
           .int()
           .min(60)

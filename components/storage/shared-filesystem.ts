@@ -41,7 +41,10 @@ export class SharedFilesystem extends pulumi.ComponentResource {
   static readonly type = "croft:storage:SharedFilesystem";
   /** What users of the filesystem need. */
   readonly ready: readonly pulumi.Resource[];
-  /** After this, every running mount has the declared options. Unlike `ready`, it depends on the cluster. */
+  /**
+   * After this, every running mount has the declared options. Unlike `ready`, it depends on the
+   * cluster.
+   */
   readonly remounted: pulumi.Resource;
 
   constructor(name: string, args: SharedFilesystemArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -64,7 +67,8 @@ export class SharedFilesystem extends pulumi.ComponentResource {
         },
         {
           parent: this,
-          // A mount would hang until the filesystem is served. On removal, it is unmounted before the mesh goes.
+          // A mount would hang until the filesystem is served. On removal, it is unmounted before
+          // the mesh goes.
           dependsOn: [...ready, ...args.dependsOn, ...mesh.between([host.name, ...storageHosts])],
         },
       );
@@ -96,7 +100,8 @@ export class SharedFilesystem extends pulumi.ComponentResource {
             path,
             owner,
           },
-          // Directories are created through a mount, parents first: a missing parent would be created with root as its owner.
+          // Directories are created through a mount, parents first: a missing parent would be
+          // created with root as its owner.
           { parent: this, dependsOn: [...mounts, ...directories.slice(-1)] },
         ),
       );

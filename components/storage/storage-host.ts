@@ -17,7 +17,8 @@ export interface StorageHostArgs extends HostPartArgs {
 /**
  * What a host needs before it can join Ceph.
  *
- * Creates: the registry mirror if the site has one; cephadm; Ceph's image with its user; the orchestrator's key.
+ * Creates: the registry mirror if the site has one; cephadm; Ceph's image with its user; the
+ * orchestrator's key.
  *
  * Delete removes what was downloaded and written.
  */
@@ -83,11 +84,12 @@ export class StorageHost extends pulumi.ComponentResource {
         access,
         purpose: "croft-ceph",
         key: args.orchestratorKey,
-        // The orchestrator may connect through the mesh only: its SSH client checks no host keys, so
-        // the mesh's keys must authenticate both ends.
+        // The orchestrator may connect through the mesh only: its SSH client checks no host keys,
+        // so the mesh's keys must authenticate both ends.
         options: `from="${args.meshNetwork}"`,
       },
-      // The orchestrator knows a replaced host already, and deploys daemons as soon as it can log in.
+      // The orchestrator knows a replaced host already, and deploys daemons as soon as it can log
+      // in.
       { parent: this, dependsOn: [...ready, pulled] },
     );
     this.ready = [binary, pulled, key];

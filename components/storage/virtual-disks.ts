@@ -31,8 +31,8 @@ export interface VirtualDisksArgs {
  *
  * Creates: the pool; for each disk its image, a key, the client of its host, and the mount.
  *
- * Delete unmounts and revokes the keys. An image is kept unless `storage.erase` has its name or the site's, and the pool as
- * long as it has one.
+ * Delete unmounts and revokes the keys. An image is kept unless `storage.erase` has its name or the
+ * site's, and the pool as long as it has one.
  */
 export class VirtualDisks extends pulumi.ComponentResource {
   static readonly type = "croft:storage:VirtualDisks";
@@ -62,8 +62,8 @@ export class VirtualDisks extends pulumi.ComponentResource {
         { members, disk, sizeGiB, host, hostAway: access.offline === true, erase },
         { ...inside, dependsOn: [pool], retainOnDelete: !erase },
       );
-      // Each host has its own Ceph client, so that a host that was offline when it lost the disk cannot take it back at its
-      // next boot.
+      // Each host has its own Ceph client, so that a host that was offline when it lost the disk
+      // cannot take it back at its next boot.
       const client = `disk.${disk}.${host}`;
       const seed = new tls.PrivateKey(own, { algorithm: "ED25519" }, { parent: this });
       const key = pulumi.secret(seed.privateKeyOpenssh.apply((text) => cephKey(text, host)));

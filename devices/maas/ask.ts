@@ -4,7 +4,8 @@ import { knownHosts, remarks, statusRemarks } from "./remarks";
 
 /**
  * How MaaS and the inventory differ, one message for each difference.
- * @param key the API key; a missing key is reported too, since differences would otherwise go unnoticed
+ * @param key the API key; a missing key is reported too, since differences would otherwise go
+ * unnoticed
  */
 export async function askMaas(site: Site, stack: string, key?: string): Promise<string[]> {
   const { maas } = site;

@@ -1,7 +1,10 @@
 import { randomBytes } from "node:crypto";
 import { send } from "../http";
 
-/** MaaS answers a change only when it has reached the machine's power controller, and is slow to list while it installs. */
+/**
+ * MaaS answers a change only when it has reached the machine's power controller, and is slow to
+ * list while it installs.
+ */
 const TIMEOUT_SECONDS = { list: 60, change: 240 };
 
 /** A machine, as MaaS describes it. */
@@ -23,7 +26,10 @@ export interface MaasMachine {
 export class MaasClient {
   private readonly base: string;
 
-  /** @param url "http://192.168.1.2:5240/MAAS" @param key "CONSUMER:TOKEN:SECRET", from the user's preferences in MaaS */
+  /**
+   * @param url "http://192.168.1.2:5240/MAAS"
+   * @param key "CONSUMER:TOKEN:SECRET", from the user's preferences in MaaS
+   */
   constructor(
     url: string,
     private readonly key: string,
@@ -37,7 +43,10 @@ export class MaasClient {
     return (await (await this.call("machines/", TIMEOUT_SECONDS.list)).json()) as MaasMachine[];
   }
 
-  /** Deploys a machine that is ready. Returns once the deployment has started. @param userData for cloud-init */
+  /**
+   * Deploys a machine that is ready. Returns once the deployment has started.
+   * @param userData for cloud-init
+   */
   async deploy(id: string, ubuntu: string, userData: string): Promise<void> {
     const user_data = Buffer.from(userData).toString("base64");
     await this.act(`${encodeURIComponent(id)}/?op=deploy`, { distro_series: ubuntu, user_data });
@@ -72,7 +81,10 @@ export class MaasClient {
   }
 }
 
-/** MaaS gives consumers no secret, so that the signature begins with its separator. @see RFC 5849, 3.4.4 and 3.5.1 */
+/**
+ * MaaS gives consumers no secret, so that the signature begins with its separator.
+ * @see RFC 5849, 3.4.4 and 3.5.1
+ */
 function authorization(key: string): string {
   const [consumer = "", token = "", secret = ""] = key.split(":");
   const fields = {

@@ -13,8 +13,9 @@ export interface Edited {
 }
 
 /**
- * The text of a stack's own file, after which the whole inventory has these values. It repeats nothing that an included file has
- * already, and those stay as they are, since other stacks use them too.
+ * The text of a stack's own file, after which the whole inventory has these values. It repeats
+ * nothing that an included file has already, and those stay as they are, since other stacks use
+ * them too.
  * @throws UsageError as `withValues` does
  */
 export function withOwnValues(own: SourceText, read: ReadIncluded, edits: readonly Edit[]): Edited {

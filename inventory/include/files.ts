@@ -41,7 +41,8 @@ function readIncluded(project: string, stack: string, file: string): ReturnType<
 }
 
 /**
- * A stack's inventory with its includes, as plain data that is not validated; undefined if its file is empty.
+ * A stack's inventory with its includes, as plain data that is not validated; undefined if its file
+ * is empty.
  * @param file another one than the stack's own, relative to the project
  * @throws InventoryError if a file cannot be parsed; Error if the stack has no inventory
  */

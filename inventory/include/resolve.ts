@@ -29,7 +29,10 @@ export interface Resolved extends Parsed {
   readonly inherited: Source;
 }
 
-/** The files that an inventory includes. @param inventory as parsed from its own file; it may have faults */
+/**
+ * The files that an inventory includes.
+ * @param inventory as parsed from its own file; it may have faults
+ */
 export const includesOf = (inventory: unknown): string[] =>
   includeField.safeParse(valueAt(inventory, ["include"])).data ?? [];
 
@@ -102,8 +105,8 @@ const isInHelmValues = ([section, , field, key]: Path) =>
   section === "releases" && field === "values" && key !== undefined;
 
 /**
- * Later sources win. Mappings are merged, anything else is replaced, and a spelled-out null removes an entry. A null that removes
- * nothing stays, so that the validation reports a misspelt name.
+ * Later sources win. Mappings are merged, anything else is replaced, and a spelled-out null removes
+ * an entry. A null that removes nothing stays, so that the validation reports a misspelt name.
  */
 function mergeSources(sources: readonly Source[]): Source {
   const value = sources.reduce<unknown>(

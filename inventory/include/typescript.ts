@@ -1,4 +1,7 @@
-/** Runs an included TypeScript file. Its types are not checked here: `tsc` and editors do that, and the data are validated anyway. */
+/**
+ * Runs an included TypeScript file. Its types are not checked here: `tsc` and editors do that, and
+ * the data are validated anyway.
+ */
 import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, relative, sep } from "node:path";
@@ -86,7 +89,10 @@ function faultOf(error: unknown, project: string, file: string): Fault {
   };
 }
 
-/** Code has no line for a value, so all are at the start of the file. An undefined field counts as absent. */
+/**
+ * Code has no line for a value, so all are at the start of the file. An undefined field counts as
+ * absent.
+ */
 function sourceOf(exported: unknown, file: string): Parsed {
   const start = { file, line: 1, column: 1 };
   const positions = new Map<string, Position>();

@@ -90,7 +90,10 @@ export const hostClass = z
  */
 const diskName = /^[\w#+\-.:=@\\]+$/;
 
-/** Names of LVM, encryption and software RAID devices. A multipath device is a whole disk nevertheless. */
+/**
+ * Names of LVM, encryption and software RAID devices. A multipath device is a whole disk
+ * nevertheless.
+ */
 const virtualDevice = /^(dm-(?!uuid-mpath-)|md-|lvm-pv-uuid-)/;
 
 const disk = text((value) => {

@@ -6,7 +6,10 @@ import { text } from "./texts";
 export const exampleVersion = "v1.36.8";
 export const exampleContainerd = "2.3.9";
 
-/** Syntax of Kubernetes labels and taints (the manual's "Labels and Selectors", "Taints and Tolerations"). */
+/**
+ * Syntax of Kubernetes labels and taints (the manual's "Labels and Selectors", "Taints and
+ * Tolerations").
+ */
 const namePart = /^[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
 const prefixPart = /^(?=.{1,253}$)[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/;
 const effects = ["NoSchedule", "PreferNoSchedule", "NoExecute"];

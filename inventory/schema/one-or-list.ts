@@ -12,7 +12,10 @@ export function entryOfOneOrList(schema: unknown): z.ZodObject | undefined {
   return entry instanceof z.ZodObject && list instanceof z.ZodArray ? entry : undefined;
 }
 
-/** The entries of such a value, each with its place in the inventory. A refused entry of a list has no fields. */
+/**
+ * The entries of such a value, each with its place in the inventory. A refused entry of a list has
+ * no fields.
+ */
 export function entriesAt<Entry extends object>(
   path: Path,
   written: Entry | readonly (Entry | undefined)[] | undefined,

@@ -1,6 +1,9 @@
 import { text } from "./texts";
 
-/** Length of an ed25519 public key as SSH writes it: two length-prefixed strings, of 11 and of 32 bytes (RFC 8709, 4). */
+/**
+ * Length of an ed25519 public key as SSH writes it: two length-prefixed strings, of 11 and of 32
+ * bytes (RFC 8709, 4).
+ */
 const blobLength = 4 + 11 + 4 + 32;
 
 /** "ssh-ed25519 AAAA... comment" without the comment. */

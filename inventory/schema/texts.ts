@@ -4,14 +4,16 @@ import { didYouMean } from "../suggest";
 import { networkOf, parseAddress, parseNetwork } from "../network";
 
 /**
- * The string types of an inventory. Each reports what is wrong with a value, and what to write instead. Validation across
- * fields is in inventory/validate.
+ * The string types of an inventory. Each reports what is wrong with a value, and what to write
+ * instead. Validation across fields is in inventory/validate.
  */
 
 /** RFC 1123: a name that is valid for a host, a Kubernetes object and a Ceph filesystem. */
 export const labelPattern = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 
-/** The label that a name comes closest to: "my-nas" for "My_NAS.lan". Undefined if there is none. */
+/**
+ * The label that a name comes closest to: "my-nas" for "My_NAS.lan". Undefined if there is none.
+ */
 export function labelLike(name: string): string | undefined {
   const label = name
     .normalize("NFKD")
@@ -106,7 +108,8 @@ export const sshAddress = text((value) => {
 
 function addressReason(value: string): string | undefined {
   if (parseAddress(value)) return undefined;
-  // Many tools read a name that ends in a number as an address, and one that begins like an address was meant as one.
+  // Many tools read a name that ends in a number as an address, and one that begins like an address
+  // was meant as one.
   const numeric = /(^|\.)\d+$|^\d+\.\d+\./.test(value) || value.includes(":");
   return hostNamePattern.test(value) && !numeric
     ? undefined
@@ -128,7 +131,10 @@ export const absolutePath = text((value) =>
     : `${shown(value)} is not a plain absolute path; write one like /srv/home, without "..", "//" or a final slash`,
 );
 
-/** The path appears in systemd units and mount tables, and each escapes other characters differently. */
+/**
+ * The path appears in systemd units and mount tables, and each escapes other characters
+ * differently.
+ */
 export const mountPoint = text((value) => {
   const reason = absolutePath.safeParse(value).error?.issues[0]?.message;
   if (reason !== undefined) return reason;
@@ -146,7 +152,10 @@ export const relativePath = text((value) =>
 /** A port number, TCP or UDP. */
 export const port = z.int().min(1).max(65535);
 
-/** Taken from the text itself, because the URL parser turns "http://192.168.1" into a URL of 192.168.0.1. */
+/**
+ * Taken from the text itself, because the URL parser turns "http://192.168.1" into a URL of
+ * 192.168.0.1.
+ */
 export function hostOf(url: string): string {
   return /^https?:\/\/(?:\[([^\]]*)\]|([^:/]*))/.exec(url)?.slice(1).join("") ?? "";
 }
@@ -154,7 +163,8 @@ export function hostOf(url: string): string {
 /** @param path whether the URL may have a path */
 export function httpUrl(example: string, { path }: { readonly path: boolean }) {
   return text((value) => {
-    // The parser accepts what a configuration file does not: spaces, missing slashes, an empty query.
+    // The parser accepts what a configuration file does not: spaces, missing slashes, an empty
+    // query.
     const strict = /^https?:\/\/[^\s?#@\\"'`<>{}|^]+$/.test(value) && URL.canParse(value);
     // The value may contain a password, so the message does not repeat it.
     if (value.includes("@"))
@@ -187,7 +197,10 @@ export function version(
   }).meta({ pattern: pattern.source });
 }
 
-/** Entries by name. The names are checked elsewhere, so that an invalid one does not hide faults below it. */
+/**
+ * Entries by name. The names are checked elsewhere, so that an invalid one does not hide faults
+ * below it.
+ */
 export function named<Entry extends z.ZodType>(entry: Entry) {
   return z
     .record(z.string(), entry)

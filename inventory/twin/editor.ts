@@ -14,15 +14,18 @@ export function hostIn(endpoint: string): string {
 }
 
 /**
- * An address at which nothing answers, in a network that is reserved for tests. It depends only on the real one, so that
- * other edits of the inventory do not change it. @see RFC 2544
+ * An address at which nothing answers, in a network that is reserved for tests. It depends only on
+ * the real one, so that other edits of the inventory do not change it. @see RFC 2544
  */
 export function placeholderFor(host: string): string {
   const [third = 0, fourth = 0] = createHash("sha256").update(host).digest();
   return `198.18.${third}.${1 + (fourth % 254)}`;
 }
 
-/** Edits a copy of an inventory for its twin, and records the changes. The inventory has not been validated yet. */
+/**
+ * Edits a copy of an inventory for its twin, and records the changes. The inventory has not been
+ * validated yet.
+ */
 export class TwinEditor {
   readonly value: unknown;
   readonly changes: Finding[] = [];
@@ -86,7 +89,9 @@ export class TwinEditor {
     return isIn(this.network, hostIn(endpoint));
   }
 
-  /** Whether an endpoint cannot lead out of the twin, which has its own mesh and its own cluster. */
+  /**
+   * Whether an endpoint cannot lead out of the twin, which has its own mesh and its own cluster.
+   */
   isInternal(endpoint: string): boolean {
     const host = hostIn(endpoint);
     const services = this.keys("releases").map(

@@ -1,4 +1,7 @@
-/** What a twin does with each field of the inventory that leads out of the site. docs/lab.md has the same list. */
+/**
+ * What a twin does with each field of the inventory that leads out of the site. docs/lab.md has the
+ * same list.
+ */
 import type { Finding } from "../fault";
 import { hostIn, type Keys, placeholderFor, TwinEditor } from "./editor";
 import { twinBackupFolder, twinNasFolder } from "./folders";
@@ -6,14 +9,20 @@ import { substitute, type Unavailable } from "./substitutes";
 
 type Decision = (twin: TwinEditor, path: Keys) => void;
 
-/** Drops a field or section, unless its address is internal. @param field where the address is in a section */
+/**
+ * Drops a field or section, unless its address is internal.
+ * @param field where the address is in a section
+ */
 const dropped =
   (...field: Keys): Decision =>
   (twin, path) => {
     if (twin.get(...path) && !twin.isInternal(twin.text(...path, ...field))) twin.drop(path);
   };
 
-/** For what the workstation contacts itself. It may be a peer of the real mesh, so not even a mesh address is safe. */
+/**
+ * For what the workstation contacts itself. It may be a peer of the real mesh, so not even a mesh
+ * address is safe.
+ */
 const alwaysDropped: Decision = (twin, path) => twin.drop(path);
 
 /** For an address or URL that other fields refer to, so that it cannot be dropped. */
@@ -54,7 +63,10 @@ const certificates: Decision = (twin, path) => {
     twin.set(["web"], { [field]: undefined });
 };
 
-/** NUT's simulator reports mains power if its file is empty. With an "@" in its port, it repeats a real server. */
+/**
+ * NUT's simulator reports mains power if its file is empty. With an "@" in its port, it repeats a
+ * real server.
+ */
 const ups: Decision = (twin, path) => {
   const isSimulated =
     twin.text("ups", "driver") === "dummy-ups" && !twin.text("ups", "port").includes("@");
@@ -128,7 +140,10 @@ export function isolate(
   return { value: twin.value, changes: twin.changes };
 }
 
-/** Fields that name a machine of the owner's. Hosted services are not among them: they may share an address with a registry. */
+/**
+ * Fields that name a machine of the owner's. Hosted services are not among them: they may share an
+ * address with a registry.
+ */
 const machineFields = [
   "hosts.*.address",
   "hosts.*.ssh",

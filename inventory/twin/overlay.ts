@@ -8,8 +8,9 @@ import { isolate } from "./endpoints";
 import type { Unavailable } from "./substitutes";
 
 /**
- * Merges the overlay of a twin, which the lab marks with `twinNetwork`. Outside endpoints are removed here, and not when the lab
- * writes the overlay, since the inventory may have been edited since.
+ * Merges the overlay of a twin, which the lab marks with `twinNetwork`. Outside endpoints are
+ * removed here, and not when the lab writes the overlay, since the inventory may have been edited
+ * since.
  * @returns undefined for any other overlay
  */
 export function overlaidAsTwin(

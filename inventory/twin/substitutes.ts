@@ -1,4 +1,7 @@
-/** What a twin has in place of the things that its workstation cannot provide. docs/lab.md has the same list. */
+/**
+ * What a twin has in place of the things that its workstation cannot provide. docs/lab.md has the
+ * same list.
+ */
 import { parseImage, taggedImage } from "../image-reference";
 import { valueAt } from "../source";
 import { type Keys, placeholderFor, type TwinEditor } from "./editor";
@@ -6,7 +9,10 @@ import { twinNasFolder } from "./folders";
 
 /** What the lab has found to be unavailable. It is the field `twinLacks` of its overlay. */
 export interface Unavailable {
-  /** Those of containers, each with its tag and without a digest, and the image of BusyBox that takes its place. */
+  /**
+   * Those of containers, each with its tag and without a digest, and the image of BusyBox that
+   * takes its place.
+   */
   readonly images?: Readonly<Record<string, string>>;
   /** The releases whose chart needs such an image. */
   readonly charts?: readonly string[];
@@ -76,7 +82,10 @@ function removeFromLists(twin: TwinEditor, pattern: string, item: string): void 
 
 const placeholderFolder = "/croft-placeholder";
 
-/** The container keeps its volumes, secrets, ports and routes, so that all but the application itself is tried. */
+/**
+ * The container keeps its volumes, secrets, ports and routes, so that all but the application
+ * itself is tried.
+ */
 function replaceImage(twin: TwinEditor, path: Keys, busybox: string): void {
   const [release, name] = [path[1]!, path.at(-1)!];
   const field = (key: string) => twin.get(...path, key);

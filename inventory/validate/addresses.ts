@@ -31,7 +31,8 @@ function lanFindings({ hosts, inventory }: Draft, isOverlaid: (path: Path) => bo
     const finding = (reason: string) => [{ path: pathOf(name), reason }];
     if (nowhere !== undefined) return finding(nowhere);
     const { address, ssh = address, port, jump, behind } = host;
-    // Through different jump hosts, or behind different routers, one address can belong to two machines.
+    // Through different jump hosts, or behind different routers, one address can belong to two
+    // machines.
     const first = firstAt(sshTargets, [canonical(ssh), port, jump], name);
     if (first !== undefined)
       return finding(
@@ -76,7 +77,8 @@ function firstAt(places: Map<string, string>, place: unknown, name: string): str
 function unreachableReason(host: DraftHost, all: readonly DraftHost[]): string | undefined {
   const { address = "", behind } = host;
   if (isLoopback(address)) {
-    // It may be a tunnel on the workstation, as long as no other host would connect to this one there.
+    // It may be a tunnel on the workstation, as long as no other host would connect to this one
+    // there.
     const connectsDirectly = (other: DraftHost) => behind === undefined || other.behind === behind;
     return all.some((other) => other !== host && connectsDirectly(other))
       ? `${address} points every host to itself, so the others cannot reach this one; write its address on the local network`

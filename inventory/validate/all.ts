@@ -17,7 +17,10 @@ import { powerFindings } from "./power";
 import { scalarFindings } from "./scalars";
 import { serverFindings } from "./servers";
 
-/** All validation that a schema cannot express: that of each layer, and one file for each subject that spans layers. */
+/**
+ * All validation that a schema cannot express: that of each layer, and one file for each subject
+ * that spans layers.
+ */
 export function crossFindings(original: Draft, context: ValidationContext): Finding[] {
   const contradictions = classFindings(original, context.isOverlaid);
   // Either value may be the intended one, so faults that follow from the other are not reported.

@@ -59,7 +59,10 @@ function architectureFindings({ hosts, isRefused }: Draft): Finding[] {
   });
 }
 
-/** Missing host keys, and how to fetch them. They are not fetched here: trust on first use is what pinning prevents. */
+/**
+ * Missing host keys, and how to fetch them. They are not fetched here: trust on first use is what
+ * pinning prevents.
+ */
 export function hostKeyFindings({ hosts, isRefused }: Draft): Finding[] {
   return hosts
     .filter(({ name, hostKey }) => hostKey === undefined && !isRefused(["hosts", name, "hostKey"]))
@@ -70,7 +73,10 @@ export function hostKeyFindings({ hosts, isRefused }: Draft): Finding[] {
     }));
 }
 
-/** Two machines with the same key are clones of one image: whoever controls one can impersonate the other. */
+/**
+ * Two machines with the same key are clones of one image: whoever controls one can impersonate the
+ * other.
+ */
 export function sharedKeyFindings(
   { hosts, inventory }: Draft,
   isOverlaid: (path: Path) => boolean,
@@ -96,7 +102,10 @@ export function sharedKeyFindings(
   });
 }
 
-/** A host with a public address must say whether it needs a firewall: the default is none, which would leave it open. */
+/**
+ * A host with a public address must say whether it needs a firewall: the default is none, which
+ * would leave it open.
+ */
 export function facingFindings({ hosts, inventory, isRefused }: Draft): Finding[] {
   const atHome = hosts.some(
     ({ address = "", behind }) => isPrivate(address) && behind === undefined,
@@ -120,9 +129,11 @@ const scalars = ["architecture", "port", "user", "facing"] as const;
 const lists = ["roles", "packages", "taints"] as const;
 
 /**
- * Hosts of one class are configured identically, so a host may repeat its class but not contradict it.
+ * Hosts of one class are configured identically, so a host may repeat its class but not contradict
+ * it.
  *
- * @param isOverlaid whether a value comes from the overlay. Such a value may contradict the class: it describes the
+ * @param isOverlaid whether a value comes from the overlay. Such a value may contradict the class:
+ * it describes the
  *   machine that stands in for the host, not how the host is to be configured
  */
 export function classFindings(

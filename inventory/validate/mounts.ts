@@ -25,7 +25,9 @@ const systemFolders = [
 /** A mount directly on one of these would hide what others keep there. */
 const sharedFolders = ["/home", "/opt"];
 
-/** Why nothing can be mounted or shared at a path, and what to write instead; undefined if it can. */
+/**
+ * Why nothing can be mounted or shared at a path, and what to write instead; undefined if it can.
+ */
 export function mountReason(path: string, hosts: readonly DraftHost[]): string | undefined {
   const reason = (what: string) => `${what}; write a path like /srv/home`;
   if (systemFolders.some((folder) => isWithin(path, folder)))

@@ -6,7 +6,10 @@ import { labelReason } from "../schema/texts";
 /** Names that every /etc/hosts contains already, besides those of the machine itself. */
 const groupNames = ["ip6-allnodes", "ip6-allrouters"];
 
-/** Names become host names, node names and resource names, so they must be DNS labels and unambiguous. */
+/**
+ * Names become host names, node names and resource names, so they must be DNS labels and
+ * unambiguous.
+ */
 export function nameFindings({ inventory }: Draft): Finding[] {
   const sections = ["classes", "hosts", "peers", "neighbours"] as const;
   const findings = sections.flatMap((section) => entryNameFindings(section, inventory[section]));

@@ -39,7 +39,9 @@ export function networkFindings(draft: Draft, layers: readonly InventoryLayer[])
   ];
 }
 
-/** The networks that a site may use. Further faults of the others would only follow from that one. */
+/**
+ * The networks that a site may use. Further faults of the others would only follow from that one.
+ */
 function validNetworks(draft: Draft, layers: readonly InventoryLayer[]): Named[] {
   return namedNetworks(draft, layers).filter(({ network }) => isOwn(network));
 }
@@ -107,7 +109,10 @@ function families(networks: readonly Named[]): Finding[] {
     }));
 }
 
-/** If one host's address is in a network, the address is probably wrong; if several are, the network is. */
+/**
+ * If one host's address is in a network, the address is probably wrong; if several are, the network
+ * is.
+ */
 function localAddresses({ hosts }: Draft, networks: readonly Named[]): Finding[] {
   return networks.flatMap(({ path, label, text, network }): Finding[] => {
     const [first, ...others] = hosts.filter((host) => {
@@ -131,7 +136,10 @@ function localAddresses({ hosts }: Draft, networks: readonly Named[]): Finding[]
 /** In bits. kubeadm needs ten addresses for services: the tenth is the DNS server's. */
 const smallestServices = 4;
 
-/** Limits of kubeadm and the API server. Each node takes a /24 of the pod network, for IPv6 a /64 (node-cidr-mask-size). */
+/**
+ * Limits of kubeadm and the API server. Each node takes a /24 of the pod network, for IPv6 a /64
+ * (node-cidr-mask-size).
+ */
 function sizeFindings({ hosts, rolesKnown }: Draft, networks: readonly Named[]): Finding[] {
   const nodes = hosts.filter(
     ({ roles }) => roles.includes("worker") || roles.includes("control-plane"),

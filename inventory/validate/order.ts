@@ -1,8 +1,8 @@
 import type { Path } from "../fault";
 
 /**
- * In the order of the file, with those of the overlay last. If two entries clash, the later one is reported, whatever
- * their names: it is probably the one just added.
+ * In the order of the file, with those of the overlay last. If two entries clash, the later one is
+ * reported, whatever their names: it is probably the one just added.
  */
 export function inWrittenOrder<Entry>(
   entries: readonly Entry[],

@@ -5,7 +5,10 @@ import type { Host } from "../site";
 import { positionKey } from "../source";
 import { type InventoryLayer, type Listener, tcp } from "./contract";
 
-/** If two daemons use one port, the second does not start. If that is sshd, nobody can log in any more. */
+/**
+ * If two daemons use one port, the second does not start. If that is sshd, nobody can log in any
+ * more.
+ */
 export function portFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[] {
   const all = [...sshFindings(draft, layers), ...carrierFindings(draft, layers)];
   // A port set in a class or for the mesh is one mistake, however many hosts it affects.
@@ -37,8 +40,9 @@ function sshFindings(draft: Draft, layers: readonly InventoryLayer[]): Finding[]
 }
 
 /**
- * Whether Ceph's orchestrator, which knows only SSH's default port, would find no server. Behind a router, another port
- * may be one that the router forwards, unless a jump host connects to it from inside.
+ * Whether Ceph's orchestrator, which knows only SSH's default port, would find no server. Behind a
+ * router, another port may be one that the router forwards, unless a jump host connects to it from
+ * inside.
  */
 export function isClosedToCeph({ port, behind, jump, ssh }: DraftHost | Host): boolean {
   const forwarded = (behind !== undefined || ssh !== undefined) && jump === undefined;

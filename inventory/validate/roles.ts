@@ -21,7 +21,8 @@ export function roleWithoutSection(
 }
 
 /**
- * How one host gets more roles without contradicting its class: "write `roles: [monitoring, worker]` in classes.node".
+ * How one host gets more roles without contradicting its class: "write
+ * `roles: [monitoring, worker]` in classes.node".
  * @param suits which host is preferred
  */
 export function rolesAdvice(
@@ -44,7 +45,10 @@ export function rolesAdvice(
   return `${write} in ${place}${repeats ? ` and in ${own}` : ""}`;
 }
 
-/** A control plane has an API server of its own, so it can only balance web apps, exposed releases and object storage. */
+/**
+ * A control plane has an API server of its own, so it can only balance web apps, exposed releases
+ * and object storage.
+ */
 export function hasTrafficToBalance({ web, storage, releases = {} }: Draft["inventory"]): boolean {
   const exposed = Object.values(releases).some((release) => release?.expose);
   return web !== undefined || storage?.objects !== undefined || exposed;

@@ -13,7 +13,10 @@ import { restoreLimits } from "../twin/limits";
 import { anyHosts, removeHosts } from "../twin/remove";
 import type { Command, CommandInput } from "./command";
 
-/** Removes a stack's hosts and everything that belongs to them. After the last stack, mirror and daemon are stopped too. */
+/**
+ * Removes a stack's hosts and everything that belongs to them. After the last stack, mirror and
+ * daemon are stopped too.
+ */
 export const down: Command = {
   usage: "down",
   summary: "remove the hosts, network, disks and state; keep the cache",

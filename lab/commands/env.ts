@@ -18,7 +18,8 @@ export const env: Command = {
         `stack ${stack} has no hosts yet; create them with "${command("lab", `--stack ${stack}`)}"`,
       );
     }
-    // ensureToolchain blocks while another run fills the cache. A shell should not wait if the tools are already there.
+    // ensureToolchain blocks while another run fills the cache. A shell should not wait if the
+    // tools are already there.
     const known = join(cacheFolder(), "bin");
     const there = existsSync(join(known, "pulumi"));
     const bin = there ? known : await ensureToolchain(progress);

@@ -28,7 +28,10 @@ import { requireWorkstation, sizeWarning } from "../twin/requirements";
 import { Twin } from "../twin/twin";
 import type { Command, CommandInput } from "./command";
 
-/** Everything before `pulumi up`, for running that by hand or for trying one part of Croft on live hosts. */
+/**
+ * Everything before `pulumi up`, for running that by hand or for trying one part of Croft on live
+ * hosts.
+ */
 export const hosts: Command = {
   usage: "hosts",
   summary: "create the hosts, the mirror and an empty stack, but apply nothing",
@@ -47,7 +50,8 @@ export interface Raised {
 }
 
 /**
- * Prepares workstation, tools, mirror, hosts, overlay, stack and plugins. Each needs those before it.
+ * Prepares workstation, tools, mirror, hosts, overlay, stack and plugins. Each needs those before
+ * it.
  * @param inventory inventory to use instead of the stack's own, relative to the project
  */
 export async function raiseHosts(

@@ -12,7 +12,10 @@ import { flatInventory } from "../twin/inventory";
 import type { Command } from "./command";
 import { raiseHosts } from "./hosts";
 
-/** Tries a changed inventory on the lab's hosts: shows the preview, the time it takes, and what it interrupts. */
+/**
+ * Tries a changed inventory on the lab's hosts: shows the preview, the time it takes, and what it
+ * interrupts.
+ */
 export const rehearse: Command = {
   usage: "rehearse [REVISION]",
   summary: "apply the committed inventory (HEAD), then yours; report interruptions",
@@ -46,7 +49,10 @@ export const rehearse: Command = {
   },
 };
 
-/** Writes a stack's inventory and its includes from a git revision to the lab's folder, as one file. @returns its path, relative to the project */
+/**
+ * Writes a stack's inventory and its includes from a git revision to the lab's folder, as one file.
+ * @returns its path, relative to the project
+ */
 async function committedInventory(stack: string, revision: string): Promise<string> {
   const root = projectRoot();
   const folder = join(stackPaths(root, stack).folder, "rehearsal");

@@ -2,7 +2,9 @@ import { command } from "../../inventory/suggest";
 import type { Command, CommandInput } from "./command";
 import { raiseHosts } from "./hosts";
 
-/** From nothing to a converged site. Another run repairs what is missing and changes nothing else. */
+/**
+ * From nothing to a converged site. Another run repairs what is missing and changes nothing else.
+ */
 export const up: Command = {
   usage: "up",
   summary: "create the hosts and converge the stack on them (the default)",

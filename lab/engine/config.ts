@@ -20,12 +20,14 @@ const secrets = {
 };
 
 /**
- * Configuration of a lab stack: the project's values for that stack, then values set in the lab, and the lab's own salt.
- * The project's encrypted values are left out: the lab does not have their passphrase and does not need them.
+ * Configuration of a lab stack: the project's values for that stack, then values set in the lab,
+ * and the lab's own salt. The project's encrypted values are left out: the lab does not have their
+ * passphrase and does not need them.
  * @param project text of Pulumi.<stack>.yaml, absent if the stack has none
  * @param own current text of the lab's file
  * @param inventory the one to use, relative to the project
- * @param declared its text; the secrets of its releases, users, receivers and UPS get fixed lab values
+ * @param declared its text; the secrets of its releases, users, receivers and UPS get fixed lab
+ * values
  */
 export function renderConfig(
   project: string | undefined,
@@ -47,7 +49,10 @@ export function renderConfig(
   return stringify({ config, ...(salt === undefined ? {} : { encryptionsalt: salt }) });
 }
 
-/** The same in every lab, so that a recreated lab can still use its data. The inventory may have faults. */
+/**
+ * The same in every lab, so that a recreated lab can still use its data. The inventory may have
+ * faults.
+ */
 function declaredSecrets(inventory: string): Record<string, string> {
   const { releases, web, monitoring, ups } = (inventoryData(inventory) ?? {}) as {
     monitoring?: { alerts?: unknown } | null;

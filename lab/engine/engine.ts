@@ -34,7 +34,8 @@ export class Engine {
   }
 
   /**
-   * Prepares the passphrase, configuration and stack, and removes a stale lock left by a killed process.
+   * Prepares the passphrase, configuration and stack, and removes a stale lock left by a killed
+   * process.
    * @param inventory the one to use. @default the stack's own
    */
   async prepare(progress: Progress, inventory?: string): Promise<void> {
@@ -55,7 +56,8 @@ export class Engine {
       this.paths.config,
       renderConfig(project, read(this.paths.config), chosen, declared),
     );
-    // Creating a stack writes files beside the project file. Working on a copy keeps the project's folder clean.
+    // Creating a stack writes files beside the project file. Working on a copy keeps the project's
+    // folder clean.
     const aside = dirname(this.paths.config);
     copyFileSync(join(this.root, "Pulumi.yaml"), join(aside, "Pulumi.yaml"));
     const select = ["stack", "select", "--create", this.stack, "--non-interactive"];
@@ -93,7 +95,10 @@ export class Engine {
     return answer.code === 0 ? (JSON.parse(answer.stdout) as Record<string, unknown>) : {};
   }
 
-  /** Writes the stack's kubeconfig for kubectl; a site without Kubernetes has none. @returns all outputs */
+  /**
+   * Writes the stack's kubeconfig for kubectl; a site without Kubernetes has none.
+   * @returns all outputs
+   */
   async writeKubeconfig(): Promise<Record<string, unknown>> {
     const outputs = await this.outputs();
     const { kubeconfig } = outputs;
@@ -117,7 +122,10 @@ export class Engine {
     return row && { resources: row.resourceCount ?? 0, updated: row.lastUpdate ?? "never" };
   }
 
-  /** Logical names of all resources in the state. A host has some until it has been removed from the site. */
+  /**
+   * Logical names of all resources in the state. A host has some until it has been removed from the
+   * site.
+   */
   async resourceNames(): Promise<ReadonlySet<string>> {
     const answer = await this.pulumi("stack", "export");
     if (answer.code !== 0) {

@@ -3,8 +3,9 @@ import { quote } from "../../provider/shell-file";
 import { projectRoot, type StackPaths } from "../paths";
 
 /**
- * Variables that make plain `pulumi` work on a lab stack: its own home, state, configuration, secrets, hosts and key. All
- * files are below the stack's folder, so a lab never touches your own stack of the same name.
+ * Variables that make plain `pulumi` work on a lab stack: its own home, state, configuration,
+ * secrets, hosts and key. All files are below the stack's folder, so a lab never touches your own
+ * stack of the same name.
  * @see https://www.pulumi.com/docs/iac/cli/environment-variables/
  */
 export function labVariables(stack: string, paths: StackPaths): Record<string, string> {
@@ -16,15 +17,19 @@ export function labVariables(stack: string, paths: StackPaths): Record<string, s
     PULUMI_BACKEND_URL: `file://${paths.state}`,
     PULUMI_CONFIG_PASSPHRASE_FILE: paths.passphrase,
     PULUMI_STACK: stack,
-    // Creating a stack writes a salt into its configuration file, and the project's own is under version control.
+    // Creating a stack writes a salt into its configuration file, and the project's own is under
+    // version control.
     PULUMI_OPTION_CONFIG_FILE: paths.config,
-    // More than there are resources. Reads that the engine starts at the same time travel to each host in one round trip;
-    // with fewer, there would be one round trip per batch. The provider limits how much runs on a host at a time.
+    // More than there are resources. Reads that the engine starts at the same time travel to each
+    // host in one round trip; with fewer, there would be one round trip per batch. The provider
+    // limits how much runs on a host at a time.
     PULUMI_PARALLEL: "4096",
     PULUMI_SKIP_UPDATE_CHECK: "true",
-    // Without it, a missing plugin causes long retries against a site that a lab may not be able to reach.
+    // Without it, a missing plugin causes long retries against a site that a lab may not be able to
+    // reach.
     PULUMI_DISABLE_AUTOMATIC_PLUGIN_ACQUISITION: "true",
-    // A language host that the lab has built does not read this option of the project; see toolchain/language-host.ts.
+    // A language host that the lab has built does not read this option of the project; see
+    // toolchain/language-host.ts.
     ...(runsTypeScript(projectRoot()) && { PULUMI_NODEJS_TYPESCRIPT: "true" }),
   };
 }

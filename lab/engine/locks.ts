@@ -5,8 +5,8 @@ export interface LockContent {
 }
 
 /**
- * Whether a lock's owner is certainly gone: a process of this machine that no longer exists. Locks of other machines are
- * never considered stale.
+ * Whether a lock's owner is certainly gone: a process of this machine that no longer exists. Locks
+ * of other machines are never considered stale.
  * @param text the lock file, JSON
  */
 export function isStale(

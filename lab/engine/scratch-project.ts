@@ -7,7 +7,8 @@ import { cacheFolder, packageRoot } from "../paths";
  *
  * @param folder an empty folder, which will hold everything, including the engine's home
  * @param program text of index.js
- * @param sections more sections of Pulumi.yaml; without `plugins`, all plugins are looked for in the engine's home
+ * @param sections more sections of Pulumi.yaml; without `plugins`, all plugins are looked for in
+ * the engine's home
  * @returns variables that make plain `pulumi` use this project and nothing of the caller's own
  */
 export function layScratchProject(

@@ -24,7 +24,8 @@ const INSTALL_SECONDS = 3600;
 const own = (name: string) => join(packageRoot(), "lab", "machine", name);
 
 /**
- * Builds `disk.img`, `vmlinuz` and `initrd` for a machine with another architecture than the workstation's.
+ * Builds `disk.img`, `vmlinuz` and `initrd` for a machine with another architecture than the
+ * workstation's.
  * @param sources for apt
  * @throws Error with the end of the machine's console if its packages could not be installed
  */

@@ -15,7 +15,8 @@ import { type MachineRelease, rootArguments, unpackedArguments } from "./recipe"
 const SIZE = "1500M";
 
 /**
- * The image of a machine that has never booted: `disk.img`, `vmlinuz` and `initrd`. Built once per recipe, and cached.
+ * The image of a machine that has never booted: `disk.img`, `vmlinuz` and `initrd`. Built once per
+ * recipe, and cached.
  * @returns the folder with these files, which belongs to the cache and must stay as it is
  */
 export async function ensureMachineImage(

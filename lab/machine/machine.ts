@@ -23,7 +23,10 @@ export interface MachineFacts extends Pick<Hardware, "memoryMiB" | "cpus" | "slo
   readonly release?: MachineRelease;
   /** The size of the system disk. @default 16, which the README asks for */
   readonly diskGiB?: number;
-  /** Files and folders of the workstation by their paths on the machine. Copying them after the boot would take far longer. */
+  /**
+   * Files and folders of the workstation by their paths on the machine. Copying them after the boot
+   * would take far longer.
+   */
   readonly copies?: Readonly<Record<string, string>>;
   readonly network: TwinNetwork;
   /** An unused address in this network. */
@@ -32,7 +35,10 @@ export interface MachineFacts extends Pick<Hardware, "memoryMiB" | "cpus" | "slo
   readonly disks: readonly string[];
 }
 
-/** Emulated, a boot takes minutes beside a busy lab, as do some packages, and two machines take twice as long. */
+/**
+ * Emulated, a boot takes minutes beside a busy lab, as do some packages, and two machines take
+ * twice as long.
+ */
 const BOOT_SECONDS = 1800;
 const COMMAND_SECONDS = 1800;
 
@@ -77,7 +83,8 @@ export class VirtualMachine {
     await run("cp", ["--recursive", "--sparse=always", `${image}/.`, folder]);
     const drives = ["disk", ...disks].map((drive) => join(folder, `${drive}.img`));
     await run("truncate", ["--size=8G", ...drives]);
-    // An image that installed its own packages was never unmounted, and a resize with a pending journal corrupts it.
+    // An image that installed its own packages was never unmounted, and a resize with a pending
+    // journal corrupts it.
     await run("e2fsck", ["-p", drives[0]!]);
     await run("resize2fs", ["-f", drives[0]!, `${diskGiB}G`]);
     // Separate files: the lab rewrites its known_hosts, which lists only its containers.

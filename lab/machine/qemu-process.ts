@@ -5,7 +5,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { packageRoot } from "../paths";
 import { type Hardware, processors, qemuArguments } from "./qemu";
 
-/** The variables that slow down QEMU's clocks, against which the machine's kernel calibrates its own. @see faketime(1) */
+/**
+ * The variables that slow down QEMU's clocks, against which the machine's kernel calibrates its
+ * own. @see faketime(1)
+ */
 const slowClock = (slowdown: number | undefined) =>
   slowdown && {
     LD_PRELOAD: "/usr/$LIB/faketime/libfaketimeMT.so.1",
@@ -21,7 +24,10 @@ export class QemuProcess {
   private readonly ended: Promise<void>;
   private readonly child: ChildProcess;
 
-  /** @param bridge network device of the workstation that the machine is connected to. @default absent: none */
+  /**
+   * @param bridge network device of the workstation that the machine is connected to.
+   * @default absent: none
+   */
   constructor(
     private readonly hardware: Omit<Hardware, "onNetwork">,
     bridge?: string,
@@ -65,7 +71,10 @@ export class QemuProcess {
       .join("\n");
   }
 
-  /** Waits until the machine has powered itself off, and kills it at the timeout. @returns whether it powered off */
+  /**
+   * Waits until the machine has powered itself off, and kills it at the timeout.
+   * @returns whether it powered off
+   */
   async end(seconds: number): Promise<boolean> {
     const stop = new AbortController();
     const late = sleep(seconds * 1000, "late", { signal: stop.signal }).catch(() => "late");

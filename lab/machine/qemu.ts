@@ -5,7 +5,10 @@ import type { Architecture } from "../../inventory/site";
 /** What a machine is started with. */
 export interface Hardware {
   readonly architecture: Architecture;
-  /** Folder with `vmlinuz`, `initrd`, `disk.img`, and `SERIAL.img` for each other disk. The console writes to `console.log`. */
+  /**
+   * Folder with `vmlinuz`, `initrd`, `disk.img`, and `SERIAL.img` for each other disk. The console
+   * writes to `console.log`.
+   */
   readonly folder: string;
   /** Serial numbers of more disks: the machine has each as /dev/disk/by-id/virtio-SERIAL. */
   readonly disks: readonly string[];
@@ -14,8 +17,8 @@ export interface Hardware {
   /** @default that of its architecture */
   readonly cpus?: number;
   /**
-   * How many times slower all its clocks run, which lengthens every timeout on it, and makes periodic work rarer. Such a
-   * machine is always emulated.
+   * How many times slower all its clocks run, which lengthens every timeout on it, and makes
+   * periodic work rarer. Such a machine is always emulated.
    */
   readonly slowdown?: number;
   /** Additional kernel parameters. */
@@ -38,15 +41,17 @@ interface Processor {
 }
 
 export const processors: Readonly<Record<Architecture, Processor>> = {
-  // Later processors have AVX and fast string instructions, which programs prefer and QEMU emulates slowly.
+  // Later processors have AVX and fast string instructions, which programs prefer and QEMU emulates
+  // slowly.
   amd64: {
     binary: ["qemu-system-x86_64", "qemu-system-x86"],
     options: ["-machine", "q35", "-cpu", "Westmere"],
     cpus: 2,
     console: "ttyS0",
   },
-  // A Raspberry Pi 4's processor, which is emulated faster than later ones. One core, since QEMU stops all of them for each
-  // TLB flush, and on a busy workstation each then waits until the others have been scheduled.
+  // A Raspberry Pi 4's processor, which is emulated faster than later ones. One core, since QEMU
+  // stops all of them for each TLB flush, and on a busy workstation each then waits until the
+  // others have been scheduled.
   arm64: {
     binary: ["qemu-system-aarch64", "qemu-system-arm"],
     options: ["-machine", "virt", "-cpu", "cortex-a72"],
@@ -56,17 +61,19 @@ export const processors: Readonly<Record<Architecture, Processor>> = {
 };
 
 /**
- * Parameters for the kernel and for systemd. Under emulation, mitigations for CPU vulnerabilities only slow the kernel down,
- * and services may take minutes to start.
+ * Parameters for the kernel and for systemd. Under emulation, mitigations for CPU vulnerabilities
+ * only slow the kernel down, and services may take minutes to start.
  */
 const KERNEL_ARGS = [
   "root=/dev/vda",
   "rw",
   "net.ifnames=0",
   "mitigations=off",
-  // At a random address, an arm64 kernel changes its page tables with every system call, even without mitigations.
+  // At a random address, an arm64 kernel changes its page tables with every system call, even
+  // without mitigations.
   "nokaslr",
-  // The kernel distrusts an emulated time stamp counter, and each reading of another clock is a system call and an I/O access.
+  // The kernel distrusts an emulated time stamp counter, and each reading of another clock is a
+  // system call and an I/O access.
   "tsc=reliable",
   // QEMU reuses more of the code that it has translated if programs are always at the same address.
   "norandmaps",
@@ -86,7 +93,10 @@ export function supportsKvm(architecture: Architecture): boolean {
   }
 }
 
-/** A MAC address in QEMU's range. By default all machines have the same one, and could not talk to each other. */
+/**
+ * A MAC address in QEMU's range. By default all machines have the same one, and could not talk to
+ * each other.
+ */
 function macOf(folder: string): string {
   const digits = createHash("sha256").update(folder).digest("hex").slice(0, 6);
   return `52:54:00:${digits.match(/../g)!.join(":")}`;

@@ -8,16 +8,21 @@ export type MachineRelease = "bookworm" | "trixie";
 const packages = (architecture: Architecture) =>
   [...PACKAGES, `linux-image-${architecture}`, "lvm2"].join(",");
 
-/** Debian 13 also has what the installer or a cloud image adds, and what the lab's containers cannot have. */
+/**
+ * Debian 13 also has what the installer or a cloud image adds, and what the lab's containers cannot
+ * have.
+ */
 const STANDARD_PACKAGES = ["apparmor", "libpam-systemd", "systemd-resolved", "systemd-timesyncd"];
 
 /**
- * What the initial RAM disk contains: just enough to mount the root folder. With all of Debian's drivers, an emulated
- * processor unpacks it for a minute.
+ * What the initial RAM disk contains: just enough to mount the root folder. With all of Debian's
+ * drivers, an emulated processor unpacks it for a minute.
  */
 const DRIVERS = ["virtio_pci", "virtio_blk", "crc32c_generic", "ext4"];
 
-/** Shell commands that mmdebstrap runs before it installs the kernel; `$1` is the new root folder. */
+/**
+ * Shell commands that mmdebstrap runs before it installs the kernel; `$1` is the new root folder.
+ */
 const BEFORE_KERNEL = [
   `mkdir -p "$1/etc/initramfs-tools/conf.d" "$1/usr/share/initramfs-tools/modules.d"`,
   `echo MODULES=list >"$1/etc/initramfs-tools/conf.d/machine"`,
@@ -35,7 +40,8 @@ export const AFTER_PACKAGES = [
 ];
 
 /**
- * mmdebstrap's arguments for a Debian with its own kernel. It reads its sources from standard input.
+ * mmdebstrap's arguments for a Debian with its own kernel. It reads its sources from standard
+ * input.
  * @param root folder to create
  */
 export function rootArguments(root: string, release: MachineRelease): string[] {
@@ -53,8 +59,8 @@ export function rootArguments(root: string, release: MachineRelease): string[] {
 }
 
 /**
- * The same for a foreign architecture: the packages are only unpacked, and stay in apt's cache to be
- * installed on the machine itself (`configure.sh`). busybox is for its initial RAM disk.
+ * The same for a foreign architecture: the packages are only unpacked, and stay in apt's cache to
+ * be installed on the machine itself (`configure.sh`). busybox is for its initial RAM disk.
  */
 export function unpackedArguments(root: string, architecture: Architecture): string[] {
   return [

@@ -7,9 +7,10 @@ import { buildCephImage, isBuildable } from "./images/ceph";
 import { storedDigest } from "./registry";
 
 /**
- * The version of Ceph that the twin of a site runs. It is the site's own if the mirror has that image or can copy it, and
- * otherwise the patch release that Debian has. A series that the lab does not know is replaced by the pinned one. The
- * caller holds the cache's lock, since the image may have to be built to learn its version.
+ * The version of Ceph that the twin of a site runs. It is the site's own if the mirror has that
+ * image or can copy it, and otherwise the patch release that Debian has. A series that the lab does
+ * not know is replaced by the pinned one. The caller holds the cache's lock, since the image may
+ * have to be built to learn its version.
  */
 export async function labCeph(
   stated: string,

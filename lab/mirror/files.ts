@@ -51,7 +51,10 @@ interface Plan {
 interface FileNote {
   readonly key: string;
   readonly row: LockRow;
-  /** Size in bytes and mtime in milliseconds when the file was hashed. While both are unchanged, so is the hash. */
+  /**
+   * Size in bytes and mtime in milliseconds when the file was hashed. While both are unchanged, so
+   * is the hash.
+   */
   readonly size: number;
   readonly mtimeMs: number;
 }
@@ -111,8 +114,8 @@ async function fetched(
 }
 
 /**
- * Puts one file into the mirror, unless an intact one is there. A downloaded file is kept; a built one is rebuilt when its
- * sources have changed.
+ * Puts one file into the mirror, unless an intact one is there. A downloaded file is kept; a built
+ * one is rebuilt when its sources have changed.
  *
  * @returns its line in the lock file
  */
@@ -148,7 +151,9 @@ export async function fillFile(
   return locked;
 }
 
-/** Puts a published chart into the mirror, if the project has it. @returns its line in the lock file */
+/**
+ * Puts a published chart into the mirror, if the project has it. @returns its line in the lock file
+ */
 export function fillChart(chart: PublishedChart): LockRow[] {
   const file = join(projectRoot(), chartFile(chart));
   if (!existsSync(file)) return [];

@@ -47,8 +47,9 @@ export async function ensureRegistryBinaries(
 }
 
 /**
- * The new rows, plus those from before for other artifacts: the mirror keeps what it has, and a site that is upgraded needs
- * both versions. Each stands once, although a chart may name an image that the site has too.
+ * The new rows, plus those from before for other artifacts: the mirror keeps what it has, and a
+ * site that is upgraded needs both versions. Each stands once, although a chart may name an image
+ * that the site has too.
  */
 export function withKnown(rows: readonly LockRow[], file: string): readonly LockRow[] {
   const known = existsSync(file) ? parseLock(readFileSync(file, "utf8")).rows : [];
@@ -60,14 +61,17 @@ export const siteRows = (stated: Versions, site: Stating): ArtifactRow[] =>
   catalogue(stated).filter((row) => row.architecture === architecture && isUsedBy(site, row));
 
 /**
- * Fills the mirror with what a site uses of the catalogue: downloaded from upstream if it answers, or else built. Finished
- * artifacts are kept, so an interrupted run continues where it stopped. Concurrent runs wait for each other.
+ * Fills the mirror with what a site uses of the catalogue: downloaded from upstream if it answers,
+ * or else built. Finished artifacts are kept, so an interrupted run continues where it stopped.
+ * Concurrent runs wait for each other.
  *
  * @param stated the versions that the site states
- * @param charts the published charts that the site names; the engine reports those that are not in the project
+ * @param charts the published charts that the site names; the engine reports those that are not in
+ * the project
  * @param site its sections that decide which artifacts it uses
  * @param chartImages the images that the project's own charts name
- * @returns path of a lock file that lists the mirror's content, and the version of Ceph in it if that is not the site's
+ * @returns path of a lock file that lists the mirror's content, and the version of Ceph in it if
+ * that is not the site's
  * @throws Error for the first artifact that can be neither downloaded nor built
  */
 export async function ensureMirror(

@@ -37,7 +37,8 @@ function planImage(row: ArtifactRow, progress: Progress): Plan | undefined {
       origin: `built from the packages of Debian ${release}`,
       async withLayout(use) {
         const { version, layout } = await buildCephImage(row.version, progress);
-        // Croft compares the daemons' version with the inventory's, so the image must contain what its tag says.
+        // Croft compares the daemons' version with the inventory's, so the image must contain what
+        // its tag says.
         if (version !== row.version)
           throw new Error(
             `${row.source} could not be copied, and the lab can build only Ceph ${version}; try again, or write ${version} as storage.version`,
@@ -81,8 +82,9 @@ function planImage(row: ArtifactRow, progress: Progress): Plan | undefined {
 }
 
 /**
- * An image's name in the mirror. A foreign architecture gets its own tag: a multi-arch index under one tag would change the
- * digest that the lab's hosts have. Nodes pull the cluster's own images by digest, so only other pods need this name.
+ * An image's name in the mirror. A foreign architecture gets its own tag: a multi-arch index under
+ * one tag would change the digest that the lab's hosts have. Nodes pull the cluster's own images by
+ * digest, so only other pods need this name.
  * @param image ends in a tag
  */
 export const taggedFor = (image: string, architecture: Architecture): string =>

@@ -15,11 +15,13 @@ const registryPort = 8481;
 const runFolder = (): string => join(cacheFolder(), "mirror", "run");
 
 /**
- * Serves the mirror on one address of the workstation until `stopMirror`. Servers that already run there are left alone.
+ * Serves the mirror on one address of the workstation until `stopMirror`. Servers that already run
+ * there are left alone.
  *
  * @param address the workstation's address in the lab's network, "10.77.0.1"
  * @returns base URLs for the inventory's `artifacts.mirror`
- * @throws Error with a server's log if it does not start, for example because the workstation lacks the address
+ * @throws Error with a server's log if it does not start, for example because the workstation lacks
+ * the address
  */
 export async function serveMirror(
   address: string,
@@ -45,7 +47,8 @@ export async function serveMirror(
 
 /**
  * Stops the mirror's servers.
- * @param address only those on this address. @default all, except the registry through which another run fills the mirror
+ * @param address only those on this address.
+ * @default all, except the registry through which another run fills the mirror
  */
 export async function stopMirror(address?: string): Promise<void> {
   if (!existsSync(runFolder())) return;

@@ -33,8 +33,9 @@ function commandLine(pid: number): string | undefined {
 }
 
 /**
- * Pid of the daemon if it is still running. A pid file survives a crash of the machine, after which its number may belong
- * to another process, so the command line must also match the one recorded in the file.
+ * Pid of the daemon if it is still running. A pid file survives a crash of the machine, after which
+ * its number may belong to another process, so the command line must also match the one recorded in
+ * the file.
  */
 export function runningPid(pidFile: string): number | undefined {
   if (!existsSync(pidFile)) return undefined;
@@ -51,7 +52,10 @@ async function answers(url: string): Promise<boolean> {
   );
 }
 
-/** Finds a process by its exact command line, in case its starter was killed before it could write a pid file. */
+/**
+ * Finds a process by its exact command line, in case its starter was killed before it could write a
+ * pid file.
+ */
 function findProcess(line: string): number | undefined {
   const pids = readdirSync("/proc").filter((name) => /^\d+$/.test(name));
   return pids.map(Number).find((pid) => commandLine(pid) === line);
@@ -66,7 +70,10 @@ function hasExited(pid: number): boolean {
   }
 }
 
-/** Sends SIGTERM, and SIGKILL after 5 seconds. @param line its command line, to recognise that the pid was not reused */
+/**
+ * Sends SIGTERM, and SIGKILL after 5 seconds.
+ * @param line its command line, to recognise that the pid was not reused
+ */
 async function terminate(pid: number, line: string): Promise<void> {
   process.kill(pid, "SIGTERM");
   for (let i = 0; i < 50 && !hasExited(pid); i++) await sleep(100);
@@ -82,7 +89,8 @@ export async function stopDaemon(pidFile: string): Promise<void> {
 
 /**
  * Starts a daemon unless the same one is already serving.
- * @throws Error with the end of its log if it does not answer within 15 seconds, or if another process has its address
+ * @throws Error with the end of its log if it does not answer within 15 seconds, or if another
+ * process has its address
  */
 export async function ensureDaemon(daemon: Daemon): Promise<void> {
   const wanted = [daemon.command, ...daemon.args].join(" ");

@@ -19,7 +19,10 @@ export function renderRegistryConfig(storage: string, listen: string): string {
   return `${JSON.stringify(config, null, 2)}\n`;
 }
 
-/** A registry process. @param binary path of the registry server @param folder for its configuration, pid and log */
+/**
+ * A registry process. @param binary path of the registry server @param folder for its
+ * configuration, pid and log
+ */
 export function registryDaemon(
   binary: string,
   folder: string,
@@ -61,7 +64,9 @@ async function freePort(): Promise<number> {
 /** Folder of the temporary registry, beside those of the servers on each address. */
 export const FILLING = "filling";
 
-/** Writes images to the registry's storage, through a temporary registry on the loopback interface. */
+/**
+ * Writes images to the registry's storage, through a temporary registry on the loopback interface.
+ */
 export class RegistryWriter {
   private constructor(
     private readonly crane: string,

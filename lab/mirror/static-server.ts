@@ -9,7 +9,8 @@ function answer(folder: string, request: IncomingMessage, response: ServerRespon
   const target = (request.url ?? "/").split("?")[0] ?? "/";
   let path: string;
   try {
-    // Normalising an absolute path removes every "..", encoded or not, that would lead out of the folder.
+    // Normalising an absolute path removes every "..", encoded or not, that would lead out of the
+    // folder.
     path = join(folder, normalize(`/${decodeURIComponent(target)}`));
   } catch {
     return void refuse(400);
@@ -26,7 +27,10 @@ function answer(folder: string, request: IncomingMessage, response: ServerRespon
   pipeline(createReadStream(path), response, () => undefined);
 }
 
-/** Server for the files below a folder: GET and HEAD, no directory listings. The caller starts it with `listen`. */
+/**
+ * Server for the files below a folder: GET and HEAD, no directory listings. The caller starts it
+ * with `listen`.
+ */
 export function createStaticServer(folder: string): Server {
   return createServer((request, response) => answer(folder, request, response));
 }

@@ -1,7 +1,8 @@
 import { run } from "../twin/run";
 
 /**
- * Writes a reproducible tar of a folder: sorted, no owners, no times. Its bytes depend only on names, modes and content.
+ * Writes a reproducible tar of a folder: sorted, no owners, no times. Its bytes depend only on
+ * names, modes and content.
  * @param options further options for GNU tar, e.g. "--gzip"
  */
 export async function stableTar(

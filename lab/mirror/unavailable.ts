@@ -1,4 +1,6 @@
-/** Finds what an inventory needs and this workstation cannot have, before anything is built for it. */
+/**
+ * Finds what an inventory needs and this workstation cannot have, before anything is built for it.
+ */
 import { catalogue } from "../../artifacts/catalogue";
 import { statedIn, versionsOf } from "../../artifacts/stated";
 import type { Upstream } from "../../artifacts/upstream";
@@ -39,12 +41,16 @@ export async function findUnavailable(
     ...(images.size > 0 && { images: Object.fromEntries(images) }),
     ...(charts.size > 0 && { charts: [...charts] }),
     ...(lacksGrafana && { grafana: { port: ports.grafana } }),
-    // Even if the workstation's kernel has the server, a container's root filesystem cannot be exported.
+    // Even if the workstation's kernel has the server, a container's root filesystem cannot be
+    // exported.
     ...(valueAt(inventory, ["hosts", nfsHost]) !== undefined && { nfsServer: true }),
   };
 }
 
-/** An image that its registry does not know counts as available, so that a mistyped name fails as it would on the site. */
+/**
+ * An image that its registry does not know counts as available, so that a mistyped name fails as it
+ * would on the site.
+ */
 async function isAvailable(image: ImageReference, upstream: Sites): Promise<boolean> {
   const source = taggedImage(image);
   const [registry, ...inRegistry] = source.split("/");
@@ -52,7 +58,8 @@ async function isAvailable(image: ImageReference, upstream: Sites): Promise<bool
     applicationRecipe(source) !== undefined ||
     storedDigest(inRegistry.join("/")) !== undefined ||
     catalogue(versions).some((row) => row.source === source);
-  // No copy or substitute has the digest that an inventory states, so the hosts must get such an image themselves.
+  // No copy or substitute has the digest that an inventory states, so the hosts must get such an
+  // image themselves.
   if (isInLab && image.sha256 === undefined) return true;
   return (
     (await upstream.answers(`https://${registry}/`)) ||

@@ -16,12 +16,16 @@ const PLUGINS = ["command", "kubernetes", "tls"];
 const RELEASE_SITE = "https://get.pulumi.com/";
 const DOWNLOAD_MILLISECONDS = 180_000;
 
-/** The line after the shebang in a stand-in's launcher. Installed stand-ins are recognised by it, so it must not change. */
+/**
+ * The line after the shebang in a stand-in's launcher. Installed stand-ins are recognised by it, so
+ * it must not change.
+ */
 const MARK = "// Croft edition of this plugin";
 
 /**
- * Installs every plugin that the Pulumi program needs: the original if its release site is reachable, or else the project's
- * stand-in. What is installed stays: an original for good, a stand-in until its folder is removed.
+ * Installs every plugin that the Pulumi program needs: the original if its release site is
+ * reachable, or else the project's stand-in. What is installed stays: an original for good, a
+ * stand-in until its folder is removed.
  *
  * @param pulumiHome the engine's home, PULUMI_HOME
  * @param pulumi path of the CLI
@@ -58,7 +62,9 @@ export async function ensurePlugins(
   }
 }
 
-/** The engine installs the plugin of each npm package, even if the program asks for another version. */
+/**
+ * The engine installs the plugin of each npm package, even if the program asks for another version.
+ */
 export const versionsOf = (plugin: string): string[] => [
   packageVersion(`@pulumi/${plugin}`),
   ...(plugin in pluginVersions ? [pluginVersions[plugin]!] : []),

@@ -1,4 +1,7 @@
-/** Pulumi's own Kubernetes plugin, built from its Go module, for tests on a machine that cannot download it. */
+/**
+ * Pulumi's own Kubernetes plugin, built from its Go module, for tests on a machine that cannot
+ * download it.
+ */
 import { join } from "node:path";
 import { pluginVersions } from "../../artifacts/versions";
 import { quote } from "../../provider/shell-file";
@@ -30,6 +33,9 @@ export async function ensureKubernetesPlugin(progress: Progress): Promise<string
   return join(folder, binary.name);
 }
 
-/** That release reads `enablePatchForce` only from its environment, and not from the provider's configuration. */
+/**
+ * That release reads `enablePatchForce` only from its environment, and not from the provider's
+ * configuration.
+ */
 export const kubernetesPluginLauncher = (binary: string): string =>
   `#!/bin/sh\nPULUMI_K8S_ENABLE_PATCH_FORCE=true exec ${quote(binary)} "$@"\n`;

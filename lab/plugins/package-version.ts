@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 
 /**
- * Version of a provider's installed npm package. The Pulumi program asks the engine for a plugin of exactly this version.
+ * Version of a provider's installed npm package. The Pulumi program asks the engine for a plugin of
+ * exactly this version.
  *
  * @param name e.g. "@pulumi/tls"
  */

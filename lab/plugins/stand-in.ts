@@ -41,7 +41,10 @@ export interface StandIn extends Pick<
   readonly functions?: Readonly<Record<string, (call: InvokeCall) => Awaitable<InvokeAnswer>>>;
 }
 
-/** @throws Error for a type or function that only the original has; the message says how to install that */
+/**
+ * @throws Error for a type or function that only the original has; the message says how to install
+ * that
+ */
 export function standInHandlers(standIn: StandIn): ProviderHandlers {
   const refusal = (what: string): Error =>
     new Error(

@@ -25,7 +25,10 @@ export interface Sample {
 
 const PERIOD_MS = 250;
 
-/** Probes everything four times a second from now on. @returns function that stops this and reports the interruptions */
+/**
+ * Probes everything four times a second from now on.
+ * @returns function that stops this and reports the interruptions
+ */
 export function watch(watched: readonly Watched[]): () => Promise<Interruption[]> {
   let stopped = false;
   const running = watched.map(async (target) => {

@@ -8,7 +8,8 @@ import type { Watched } from "./watch";
 const TIMEOUT_MS = 1000;
 
 /**
- * What people use on a site: SSH, the Kubernetes API at the address that kubectl uses, and the web app.
+ * What people use on a site: SSH, the Kubernetes API at the address that kubectl uses, and the web
+ * app.
  * @param outputs the stack's outputs; what is missing there is not watched
  */
 export function watchedOf(

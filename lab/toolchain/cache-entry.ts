@@ -23,9 +23,10 @@ interface EntryRecord {
 interface FileRecord {
   readonly sha256: string;
   /**
-   * Size in bytes and times in milliseconds when the file was hashed. While they are unchanged, the hash is reused: reading
-   * a gigabyte of binaries again would take longer than the rest of a run that has nothing to do. The change time (ctime)
-   * is included because any process can set the modification time.
+   * Size in bytes and times in milliseconds when the file was hashed. While they are unchanged, the
+   * hash is reused: reading a gigabyte of binaries again would take longer than the rest of a run
+   * that has nothing to do. The change time (ctime) is included because any process can set the
+   * modification time.
    */
   readonly size: number;
   readonly mtimeMs: number;
@@ -61,7 +62,10 @@ const recorded = (record: EntryRecord): Record<string, string> =>
 
 const entryFolder = (name: string): string => join(cacheFolder(), "toolchain", name);
 
-/** An entry of the cache, if it exists, has this key, and its files still match their recorded hashes. */
+/**
+ * An entry of the cache, if it exists, has this key, and its files still match their recorded
+ * hashes.
+ */
 export async function knownEntry(name: string, key: string): Promise<CacheEntry | undefined> {
   const folder = entryFolder(name);
   const file = join(folder, recordName);
@@ -73,9 +77,9 @@ export async function knownEntry(name: string, key: string): Promise<CacheEntry 
 }
 
 /**
- * Files of the cache under `toolchain/<name>`. They are reused if they match their recorded hashes and the key is the same.
- * Otherwise they are made in a temporary folder, which is then renamed, so that a killed run never leaves an incomplete
- * entry. The caller holds the cache's lock.
+ * Files of the cache under `toolchain/<name>`. They are reused if they match their recorded hashes
+ * and the key is the same. Otherwise they are made in a temporary folder, which is then renamed, so
+ * that a killed run never leaves an incomplete entry. The caller holds the cache's lock.
  *
  * @param name "kubelet-1.36.2-amd64"
  * @param key hash of everything the files depend on

@@ -4,9 +4,10 @@ import { dirname } from "node:path";
 import { run } from "../twin/run";
 
 /**
- * Runs `work` while holding an exclusive lock on a file, so that two runs on one machine never fill the same cache at once.
- * The lock belongs to a flock(1) child that exits when its standard input closes, so it is released however this process
- * ends, even by kill -9. A pid file would outlive its owner.
+ * Runs `work` while holding an exclusive lock on a file, so that two runs on one machine never fill
+ * the same cache at once. The lock belongs to a flock(1) child that exits when its standard input
+ * closes, so it is released however this process ends, even by kill -9. A pid file would outlive
+ * its owner.
  *
  * @throws when flock is missing or fails
  */

@@ -22,8 +22,9 @@ const cniPackages = [
 const containerdModule = "github.com/containerd/containerd/v2";
 
 /**
- * 2.3.9 has no pinned build, since its new dependency github.com/containerd/callscreen was unavailable. A lab that cannot download
- * it runs 2.3.8, as the binary's version and the lock file's `source` say.
+ * 2.3.9 has no pinned build, since its new dependency github.com/containerd/callscreen was
+ * unavailable. A lab that cannot download it runs 2.3.8, as the binary's version and the lock
+ * file's `source` say.
  */
 function containerd(wanted: string): GoBinary {
   const version = wanted === "2.3.9" ? "2.3.8" : wanted;
@@ -53,7 +54,8 @@ const versioned: Readonly<Record<string, (version: string) => GoBinary>> = {
 };
 
 const list: readonly GoBinary[] = [
-  // The module of the release that users download is not served, so a lab that cannot download it runs this one.
+  // The module of the release that users download is not served, so a lab that cannot download it
+  // runs this one.
   simple(
     "pulumi",
     "3.259.0",
@@ -134,7 +136,8 @@ const list: readonly GoBinary[] = [
     "github.com/google/go-containerregistry",
     "/cmd/crane",
   ),
-  // For arm64, which conda-forge lacks. Later patch releases need a newer Go than the other modules.
+  // For arm64, which conda-forge lacks. Later patch releases need a newer Go than the other
+  // modules.
   simple(
     "traefik",
     "3.7.16",
@@ -162,7 +165,8 @@ const list: readonly GoBinary[] = [
     "sigs.k8s.io/kube-network-policies",
     "/cmd",
   ),
-  // The module of the release that hosts download is not served, so these are built from a later tag of the same series.
+  // The module of the release that hosts download is not served, so these are built from a later
+  // tag of the same series.
   ...["victoria-logs", "vlagent"].map((name) =>
     simple(
       `${name}-prod`,
@@ -230,9 +234,10 @@ const list: readonly GoBinary[] = [
 
 /**
  * One binary by name.
- * @param version counts only for what can be built in several versions. A build number at its end, which etcd's image tags
- * have, is not part of the binary's version.
- * @throws Error for an unknown name, which is a programmer's error, or a version that cannot be built
+ * @param version counts only for what can be built in several versions. A build number at its end,
+ * which etcd's image tags have, is not part of the binary's version.
+ * @throws Error for an unknown name, which is a programmer's error, or a version that cannot be
+ * built
  */
 export function goBinary(name: string, version: string = versions.kubernetes): GoBinary {
   const found =

@@ -9,10 +9,16 @@ import type { GoBinary } from "./go-recipe";
 import { sha256OfTexts } from "./hash";
 import { substitutesOf, withSubstitutes } from "./substitutes";
 
-/** With less free space than this, Go's build cache is emptied before a build. It grows to 15 GB and can be recreated. */
+/**
+ * With less free space than this, Go's build cache is emptied before a build. It grows to 15 GB and
+ * can be recreated.
+ */
 const scarceBytes = 6e9;
 
-/** A build may start without any cache: fetching and compiling the largest binary takes 5 minutes on two slow cores. */
+/**
+ * A build may start without any cache: fetching and compiling the largest binary takes 5 minutes on
+ * two slow cores.
+ */
 const buildSeconds = 1800;
 
 /** All arguments of `go build`. @param output file, or folder with a trailing slash */
@@ -24,7 +30,8 @@ function goBuildArguments(binary: GoBinary, output: string): string[] {
     "-mod=readonly",
     "-buildvcs=false",
     "-trimpath",
-    // The linker drops debug information anyway (-s -w); not generating it saves a tenth of the compile time.
+    // The linker drops debug information anyway (-s -w); not generating it saves a tenth of the
+    // compile time.
     "-gcflags=all=-dwarf=false",
     // With cgo, the C library's resolver and user lookup would need its shared objects at run time.
     ...(binary.cgo ? ["-tags", "netgo,osusergo"] : []),
@@ -73,7 +80,9 @@ export function goBinaryKey(binary: GoBinary, architecture: Architecture): strin
 const entryName = (binary: GoBinary, architecture: Architecture): string =>
   `${binary.name}-${binary.version}-${architecture}`;
 
-/** The files of a Go binary from the cache, if they are intact and built from the current sources. */
+/**
+ * The files of a Go binary from the cache, if they are intact and built from the current sources.
+ */
 export function knownGoBinary(
   binary: GoBinary,
   architecture: Architecture,
@@ -86,7 +95,8 @@ const goEnvironment = (): NodeJS.ProcessEnv => ({
   // Modules are independent of each other and of any workspace above the checkout.
   GOWORK: "off",
   GOFLAGS: "",
-  // A sixth of the compiler's time goes into collecting garbage, though few packages need more memory than this.
+  // A sixth of the compiler's time goes into collecting garbage, though few packages need more
+  // memory than this.
   GOGC: "off",
   GOMEMLIMIT: "1GiB",
 });
@@ -115,7 +125,10 @@ export async function goSourceFolder({ module, origin }: GoBinary): Promise<stri
   return (JSON.parse(stdout) as { Dir: string }).Dir;
 }
 
-/** Does nothing if the binary is in the cache. @throws Error if Go is missing or older than its go.mod requires */
+/**
+ * Does nothing if the binary is in the cache.
+ * @throws Error if Go is missing or older than its go.mod requires
+ */
 export async function requireGoFor(binary: GoBinary, architecture: Architecture): Promise<void> {
   if ((await knownGoBinary(binary, architecture)) === undefined) await requireGo(binary);
 }
@@ -123,7 +136,8 @@ export async function requireGoFor(binary: GoBinary, architecture: Architecture)
 /**
  * The files of a Go binary, from the cache or built now. The caller holds the cache's lock.
  *
- * @throws Error with the end of the compiler's output, or if Go is missing or older than go.mod requires
+ * @throws Error with the end of the compiler's output, or if Go is missing or older than go.mod
+ * requires
  */
 export async function ensureGoBinary(
   binary: GoBinary,

@@ -11,11 +11,20 @@ export interface GoBinary {
   readonly version: string;
   /** Folder with go.mod and go.sum, relative to the project. */
   readonly module: string;
-  /** Main packages. With one, the file is called `name`; with several, each file is named after its package. */
+  /**
+   * Main packages. With one, the file is called `name`; with several, each file is named after its
+   * package.
+   */
   readonly packages: readonly string[];
-  /** Variables set at link time, by full name: these binaries do not read their version from version control. */
+  /**
+   * Variables set at link time, by full name: these binaries do not read their version from version
+   * control.
+   */
   readonly stamps: Readonly<Record<string, string>>;
-  /** The binary needs C on amd64. It is still linked statically, so that it runs on any host. @default false */
+  /**
+   * The binary needs C on amd64. It is still linked statically, so that it runs on any host.
+   * @default false
+   */
   readonly cgo?: boolean;
   /** The binary is the package's compiled tests. @default false */
   readonly isTest?: boolean;
@@ -26,8 +35,8 @@ export interface GoBinary {
 export const modules = "lab/toolchain/modules";
 
 /**
- * Name of the folder that pins this version. Folders called NAME-VERSION pin several of one binary, so that a site can be
- * upgraded in the lab.
+ * Name of the folder that pins this version. Folders called NAME-VERSION pin several of one binary,
+ * so that a site can be upgraded in the lab.
  * @throws Error for a version that has none
  */
 export function pinned(name: string, version: string): string {

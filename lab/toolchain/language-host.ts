@@ -6,9 +6,10 @@ import { sha256OfTexts } from "./hash";
 const NAME = "pulumi-language-nodejs";
 
 /**
- * A launcher for a language host that was built from source. The CLI sends the runtime's options in its requests, but the
- * version that can be built is older and accepts them only as arguments. Without the launcher, it would load a TypeScript
- * compiler for a program that is already compiled. The caller holds the cache's lock.
+ * A launcher for a language host that was built from source. The CLI sends the runtime's options in
+ * its requests, but the version that can be built is older and accepts them only as arguments.
+ * Without the launcher, it would load a TypeScript compiler for a program that is already compiled.
+ * The caller holds the cache's lock.
  *
  * @param path of the host
  * @returns path of the launcher

@@ -2,10 +2,16 @@ import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:f
 import { basename, dirname, join, relative } from "node:path";
 import { run } from "../twin/run";
 
-/** A substitute with this name replaces its entire package. Any other replaces the file of its name, or is added. */
+/**
+ * A substitute with this name replaces its entire package. Any other replaces the file of its name,
+ * or is added.
+ */
 const packageStub = "absent.go";
 
-/** Paths of the substitutes below a module's folder, each in a folder named after the package that it belongs to. */
+/**
+ * Paths of the substitutes below a module's folder, each in a folder named after the package that
+ * it belongs to.
+ */
 export function substitutesOf(module: string): string[] {
   const folder = join(module, "absent");
   // A test in a virtual machine names the module whose upstream code it is about.
@@ -15,8 +21,9 @@ export function substitutesOf(module: string): string[] {
 }
 
 /**
- * Copies a module with those dependencies that have substitutes, and puts the substitutes in place. A binary's clients for
- * clouds can be half of what there is to compile. Go's own `-overlay` refuses to replace files of its module cache.
+ * Copies a module with those dependencies that have substitutes, and puts the substitutes in place.
+ * A binary's clients for clouds can be half of what there is to compile. Go's own `-overlay`
+ * refuses to replace files of its module cache.
  * @param into an empty folder
  */
 export async function withSubstitutes(

@@ -12,7 +12,10 @@ import { sha256OfFile, sha256OfTexts } from "./hash";
 import { languageHostLauncher } from "./language-host";
 import { tools, type Tool } from "./releases";
 
-/** Held while the cache is filled. Toolchain and mirror share this lock, since they build the same binaries. */
+/**
+ * Held while the cache is filled. Toolchain and mirror share this lock, since they build the same
+ * binaries.
+ */
 export const cacheLock = (): string => join(cacheFolder(), "fill.lock");
 
 /** The workstation's architecture, and that of the lab's hosts, which run on its kernel. */
@@ -24,7 +27,10 @@ type Files = Record<string, string>;
 const paths = ({ folder, files }: CacheEntry): Files =>
   Object.fromEntries(Object.keys(files).map((name) => [name, join(folder, name)]));
 
-/** Name and key of a tool's cache entry when it is downloaded. A release never changes, so its URL is enough as a key. */
+/**
+ * Name and key of a tool's cache entry when it is downloaded. A release never changes, so its URL
+ * is enough as a key.
+ */
 const releaseEntry = ({ name, version, release }: Tool): [name: string, key: string] => [
   `${name}-${version}-release`,
   sha256OfTexts("release", JSON.stringify(release)),
@@ -61,7 +67,9 @@ async function fromModules(tool: Tool, progress: Progress): Promise<Files> {
   return launched(files);
 }
 
-/** Puts launchers in front of built binaries that must be started differently from released ones. */
+/**
+ * Puts launchers in front of built binaries that must be started differently from released ones.
+ */
 async function launched(files: Files): Promise<Files> {
   const host = files["pulumi-language-nodejs"];
   if (host === undefined) return files;
@@ -94,8 +102,9 @@ async function ensureTool(tool: Tool, upstream: Upstream, progress: Progress): P
 }
 
 /**
- * Puts each file at `folder/name` by renaming, so that a shell that uses the folder never misses one. These are hard links:
- * the engine looks for its language host beside the file it runs from, and warns in every preview if it finds it elsewhere.
+ * Puts each file at `folder/name` by renaming, so that a shell that uses the folder never misses
+ * one. These are hard links: the engine looks for its language host beside the file it runs from,
+ * and warns in every preview if it finds it elsewhere.
  */
 function link(folder: string, files: Files): void {
   mkdirSync(folder, { recursive: true });
@@ -109,8 +118,9 @@ function link(folder: string, files: Files): void {
 }
 
 /**
- * Provides everything that the workstation runs in one folder: downloaded from the release sites if they answer, or else
- * built from pinned Go modules. Cached by version. Concurrent runs wait for each other.
+ * Provides everything that the workstation runs in one folder: downloaded from the release sites if
+ * they answer, or else built from pinned Go modules. Cached by version. Concurrent runs wait for
+ * each other.
  *
  * @returns path of the folder: pulumi, its language host, helm and kubectl
  * @throws Error when something can be neither downloaded nor built

@@ -31,7 +31,10 @@ export const needsOn = (codename: string): readonly Need[] => [
   ["curl", "curl"],
 ];
 
-/** Files instead of binaries, for linking C statically and for mmdebstrap to verify Debian's archive. */
+/**
+ * Files instead of binaries, for linking C statically and for mmdebstrap to verify Debian's
+ * archive.
+ */
 const fileNeeds: readonly (readonly [path: string, packageName: string])[] = [
   ["/usr/include/stdlib.h", "libc6-dev"],
   ["/usr/share/keyrings/debian-archive-keyring.gpg", "debian-archive-keyring"],
@@ -90,7 +93,8 @@ export async function installPackages(
   // Waits until another apt, such as unattended upgrades, has released its lock.
   const wait = ["-o", "DPkg::Lock::Timeout=300", "-q", "-y"];
   const install = [...wait, "install", "--no-install-recommends", ...missing];
-  // That option does not cover the lock of `update`, for which two labs on a new workstation would compete.
+  // That option does not cover the lock of `update`, for which two labs on a new workstation would
+  // compete.
   await withFileLock(join(cacheFolder(), "apt.lock"), async () => {
     await run("apt-get", [...wait, "update"], { env, timeoutSeconds: 300 });
     await run("apt-get", install, { env, timeoutSeconds: 900 });

@@ -12,8 +12,9 @@ const NAMES = [
 const WITHHELD = "SYS_TIME";
 
 /**
- * Capabilities that a host can be given: those of the workstation, since Docker cannot start a container with any other.
- * `--privileged` asks for all of them and fails if the workstation lacks a single one.
+ * Capabilities that a host can be given: those of the workstation, since Docker cannot start a
+ * container with any other. `--privileged` asks for all of them and fails if the workstation lacks
+ * a single one.
  * @param status text of /proc/self/status
  * @see capabilities(7)
  */

@@ -5,8 +5,8 @@ import { run } from "./run";
 const CONNECTIONS = "/sys/fs/fuse/connections";
 
 /**
- * Aborts the CephFS mounts of hosts that are to be removed. While Ceph has no quorum, processes that use its files cannot be
- * killed, and Docker cannot remove their container.
+ * Aborts the CephFS mounts of hosts that are to be removed. While Ceph has no quorum, processes
+ * that use its files cannot be killed, and Docker cannot remove their container.
  */
 export async function endCephMounts(docker: Docker, containers: readonly string[]): Promise<void> {
   const pids = await docker.run("container", "inspect", "--format={{.State.Pid}}", ...containers);

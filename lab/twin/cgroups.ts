@@ -1,7 +1,10 @@
 import { existsSync, readdirSync, readFileSync, rmdirSync } from "node:fs";
 import { join } from "node:path";
 
-/** Mount points of the workstation's cgroup hierarchies: a single one with cgroup v2, one per controller with v1. */
+/**
+ * Mount points of the workstation's cgroup hierarchies: a single one with cgroup v2, one per
+ * controller with v1.
+ */
 export function cgroupHierarchies(mounts = readFileSync("/proc/self/mounts", "utf8")): string[] {
   return mounts
     .split("\n")
@@ -11,8 +14,9 @@ export function cgroupHierarchies(mounts = readFileSync("/proc/self/mounts", "ut
 }
 
 /**
- * Removes the cgroups that the containers of a killed daemon have left. Under cgroup v1, a container whose cgroup still has
- * children cannot be given its devices again, so it would never start. A cgroup that contains a process is kept.
+ * Removes the cgroups that the containers of a killed daemon have left. Under cgroup v1, a
+ * container whose cgroup still has children cannot be given its devices again, so it would never
+ * start. A cgroup that contains a process is kept.
  * @param hierarchies mount points, see {@link cgroupHierarchies}
  * @param containers full ids
  */
@@ -27,7 +31,10 @@ export function removeAbandonedCgroups(
   }
 }
 
-/** Removes directories only, deepest first: the files of a cgroup belong to the kernel and disappear with their directory. */
+/**
+ * Removes directories only, deepest first: the files of a cgroup belong to the kernel and disappear
+ * with their directory.
+ */
 function removeEmptyTree(folder: string): void {
   if (!existsSync(folder)) {
     return;

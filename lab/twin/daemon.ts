@@ -18,7 +18,10 @@ export interface Daemon {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** The daemon that answers, or undefined; starts none. Ours comes first, since the lab's hosts run there once it exists. */
+/**
+ * The daemon that answers, or undefined; starts none. Ours comes first, since the lab's hosts run
+ * there once it exists.
+ */
 export async function findDaemon(): Promise<Daemon | undefined> {
   for (const env of [{ DOCKER_HOST: `unix://${SOCKET}` }, {}]) {
     const answer = await run("docker", ["info", "--format", "{{.ServerVersion}}"], {
@@ -34,8 +37,8 @@ export async function findDaemon(): Promise<Daemon | undefined> {
 }
 
 /**
- * The Docker daemon that answers, or else our own `dockerd`, started now. Its data, exec root, socket and pid file are
- * separate from those of a system-wide daemon.
+ * The Docker daemon that answers, or else our own `dockerd`, started now. Its data, exec root,
+ * socket and pid file are separate from those of a system-wide daemon.
  * @throws Error with the end of the daemon's log if it does not start
  */
 export async function ensureDaemon(progress: Progress): Promise<Daemon> {
@@ -93,15 +96,18 @@ function containerIds(): string[] {
   return existsSync(folder) ? readdirSync(folder) : [];
 }
 
-/** Stops our own daemon and with it every host. A daemon that the lab did not start is left alone. */
+/**
+ * Stops our own daemon and with it every host. A daemon that the lab did not start is left alone.
+ */
 export async function stopDaemon(): Promise<void> {
   await sweepRemains();
   rmSync(RUN_FOLDER, { recursive: true, force: true });
 }
 
 /**
- * Stops our daemon and removes what a killed one leaves behind: containerd and shims that still run (a new daemon would
- * take their pid file for its own), pid files, sockets, mounts and its containers' cgroups.
+ * Stops our daemon and removes what a killed one leaves behind: containerd and shims that still run
+ * (a new daemon would take their pid file for its own), pid files, sockets, mounts and its
+ * containers' cgroups.
  */
 async function sweepRemains(): Promise<void> {
   // The daemon first, with SIGTERM, so that it stops its containers itself; then whatever is left.

@@ -19,8 +19,9 @@ export const osRelease = (field: "ID" | "VERSION_CODENAME"): string =>
   new RegExp(`^${field}="?([\\w.-]*)`, "m").exec(read("/etc/os-release"))?.[1] ?? "";
 
 /**
- * Apt sources for a Debian release, from the mirror that this workstation uses. The workstation itself may run another
- * release: a mirror serves all current ones, and their suites differ only in the code name.
+ * Apt sources for a Debian release, from the mirror that this workstation uses. The workstation
+ * itself may run another release: a mirror serves all current ones, and their suites differ only in
+ * the code name.
  *
  * @throws Error if apt's sources name no Debian mirror
  */
@@ -44,7 +45,10 @@ export function debianSources(release: DebianRelease): string {
   return release === TESTING ? withoutCompanions(release, sources) : sources;
 }
 
-/** How the workstation's apt treats an expired list of packages, as a line for apt.conf; empty by default. */
+/**
+ * How the workstation's apt treats an expired list of packages, as a line for apt.conf; empty by
+ * default.
+ */
 export async function expirySetting(): Promise<string> {
   return (await run("apt-config", ["dump", "Acquire::Check-Valid-Until"])).stdout;
 }

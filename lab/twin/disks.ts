@@ -3,7 +3,10 @@ import { dirname } from "node:path";
 import type { TwinDisk, TwinHost } from "./plan";
 import { run } from "./run";
 
-/** Size of every disk. The files are sparse, so they only take up space on the workstation as data is written. */
+/**
+ * Size of every disk. The files are sparse, so they only take up space on the workstation as data
+ * is written.
+ */
 const DISK_BYTES = 10 * 1024 ** 3;
 
 /** A loop device on the workstation that stands for a disk. */
@@ -16,8 +19,8 @@ export interface LoopDevice {
 }
 
 /**
- * Creates a host's sparse files and loop devices if they are missing. Device numbers change when the workstation restarts,
- * so they are looked up before every start of a host.
+ * Creates a host's sparse files and loop devices if they are missing. Device numbers change when
+ * the workstation restarts, so they are looked up before every start of a host.
  */
 export async function ensureDisks(host: TwinHost): Promise<LoopDevice[]> {
   const devices: LoopDevice[] = [];
@@ -45,7 +48,10 @@ export async function removeDisks(files: readonly string[]): Promise<void> {
   }
 }
 
-/** Detaches the loop devices of all disks in a folder. The files, and even the folder, may be deleted already. */
+/**
+ * Detaches the loop devices of all disks in a folder. The files, and even the folder, may be
+ * deleted already.
+ */
 export async function detachDisks(folder: string): Promise<void> {
   const list = await run("losetup", ["--list", "--noheadings", "--output", "NAME,BACK-FILE"], {
     allowFailure: true,
@@ -81,7 +87,10 @@ async function loopsOf(file: string): Promise<string[]> {
     .filter(Boolean);
 }
 
-/** The 12 of "/dev/loop12", which is also the minor number, since loop devices have no partitions by default. */
+/**
+ * The 12 of "/dev/loop12", which is also the minor number, since loop devices have no partitions by
+ * default.
+ */
 function loopNumber(node: string): number {
   return Number(/(\d+)$/.exec(node)?.[1]);
 }

@@ -2,7 +2,9 @@ import { spawn } from "node:child_process";
 import type { Daemon } from "./daemon";
 import { run, type RunOptions, type RunResult } from "./run";
 
-/** The Docker client. It uses the command line, which is the same for every version of the daemon. */
+/**
+ * The Docker client. It uses the command line, which is the same for every version of the daemon.
+ */
 export class Docker {
   private readonly env: NodeJS.ProcessEnv;
 
@@ -21,8 +23,9 @@ export class Docker {
   }
 
   /**
-   * Restarts a container whenever it reboots, from a background process that exits when the container stops in any other
-   * way. The kernel reports a reboot as SIGHUP and a power-off as SIGINT, which Docker's restart policies do not tell apart.
+   * Restarts a container whenever it reboots, from a background process that exits when the
+   * container stops in any other way. The kernel reports a reboot as SIGHUP and a power-off as
+   * SIGINT, which Docker's restart policies do not tell apart.
    * @see reboot(2), "Behavior inside PID namespaces"
    */
   followReboots(container: string): void {

@@ -26,7 +26,8 @@ async function inspect(docker: Docker, stack: string): Promise<Inspected[]> {
 }
 
 /**
- * The hosts of a stack that have a container, running or not, even if they are no longer in the inventory.
+ * The hosts of a stack that have a container, running or not, even if they are no longer in the
+ * inventory.
  * @throws Error if they belong to another checkout, or to one that was removed
  */
 export async function existingHosts(
@@ -51,8 +52,9 @@ export async function ownerToRemove(docker: Docker, stack: string): Promise<stri
 }
 
 /**
- * The checkout that has left these hosts behind, and whose keys are gone. The path alone proves nothing, since a new clone
- * may be there. Undefined if they belong to this checkout, which is assumed for hosts without the label.
+ * The checkout that has left these hosts behind, and whose keys are gone. The path alone proves
+ * nothing, since a new clone may be there. Undefined if they belong to this checkout, which is
+ * assumed for hosts without the label.
  * @throws Error if they belong to another checkout, since names and addresses can exist only once
  */
 export function removedOwner(
@@ -70,7 +72,8 @@ export function removedOwner(
 }
 
 /**
- * A host as its container records it. The address is the one requested at creation, since a stopped container has no other.
+ * A host as its container records it. The address is the one requested at creation, since a stopped
+ * container has no other.
  */
 export function hostOf(found: Inspected, stack: string, diskFolder: string): TwinHost {
   const container = found.Name.replace(/^\//, "");

@@ -5,7 +5,10 @@ export type Blocked = "ssh" | "all";
 const INTERFACE = "eth0";
 const TABLE = "inet croft_fault";
 
-/** Removes all fault rules. The table is added first, since deleting a table that does not exist fails. */
+/**
+ * Removes all fault rules. The table is added first, since deleting a table that does not exist
+ * fails.
+ */
 export const RENDERED_NOTHING = `add table ${TABLE}\ndelete table ${TABLE}\n`;
 
 /** Rules of a blocked host, for `nft -f`. */
@@ -22,8 +25,9 @@ export function renderPartition(addresses: readonly string[]): string {
 }
 
 /**
- * Uses the first hook for incoming and the last for outgoing packets, so that no rule of kube-proxy or a firewall comes
- * between these and the network. nft loads the file as one transaction, so packets never see half of it.
+ * Uses the first hook for incoming and the last for outgoing packets, so that no rule of kube-proxy
+ * or a firewall comes between these and the network. nft loads the file as one transaction, so
+ * packets never see half of it.
  */
 function table(incoming: readonly string[], outgoing: readonly string[]): string {
   const chain = (name: string, hook: string, rules: readonly string[]) => [

@@ -42,16 +42,17 @@ export class Faults {
   }
 
   /**
-   * Adds latency: each packet to or from these hosts takes this much longer. A delay of 0 removes it, and so does stopping
-   * the host.
+   * Adds latency: each packet to or from these hosts takes this much longer. A delay of 0 removes
+   * it, and so does stopping the host.
    */
   async slow(milliseconds: number, ...hosts: readonly TwinHost[]): Promise<void> {
     for (const host of hosts) await slowDown(this.twin.docker, host, milliseconds);
   }
 
   /**
-   * Fills up a directory: nothing more can be written to it, but existing files stay readable. A full file system is
-   * mounted over it, since the one below belongs to the workstation. Anything written there is lost after {@link empty}.
+   * Fills up a directory: nothing more can be written to it, but existing files stay readable. A
+   * full file system is mounted over it, since the one below belongs to the workstation. Anything
+   * written there is lost after {@link empty}.
    */
   async fill(host: TwinHost, directory: string): Promise<void> {
     await this.inside(host, FILL, directory);
@@ -72,7 +73,10 @@ export class Faults {
   }
 }
 
-/** `$1` is the directory. Filled elsewhere and then bind-mounted over it, so that it never appears empty. */
+/**
+ * `$1` is the directory. Filled elsewhere and then bind-mounted over it, so that it never appears
+ * empty.
+ */
 const FILL = `
 aside=$(mktemp -d /run/croft-fault.XXXXXX)
 size=$(du --summarize --apparent-size --block-size=1K "$1" | cut -f1)

@@ -78,8 +78,9 @@ const ttlRule = (cgroup: string) =>
 const unified = "/sys/fs/cgroup/unified";
 
 /**
- * By path, the files of a host that give the pods in its own network the TTL of the others. The rule needs their cgroup to exist. It is
- * a slice with cgroup v2, and a folder of the kubelet's with v1.
+ * By path, the files of a host that give the pods in its own network the TTL of the others. The
+ * rule needs their cgroup to exist. It is a slice with cgroup v2, and a folder of the kubelet's
+ * with v1.
  */
 export const hostNetworkFiles = {
   "/usr/lib/systemd/system/kubepods.slice.d/twin.conf": "[Unit]\nWants=twin-pods.service\n",
@@ -109,13 +110,15 @@ ExecStart=/usr/sbin/iptables --wait -A ${ttlRule("kubepods")}
 `,
 };
 
-/** Removes the twin's table. It is added first, since deleting a table that does not exist fails. */
+/**
+ * Removes the twin's table. It is added first, since deleting a table that does not exist fails.
+ */
 export const renderNoFirewall = ({ bridge }: TwinNetwork): string =>
   `add table ip ${bridge}\ndelete table ip ${bridge}\n`;
 
 /**
- * Rules for the workstation, where nothing that runs on a host can remove them. The input hook is for a workstation that is
- * itself one of the site's machines.
+ * Rules for the workstation, where nothing that runs on a host can remove them. The input hook is
+ * for a workstation that is itself one of the site's machines.
  * @param plan with IPv4 addresses in place of names
  */
 export function renderFirewall(

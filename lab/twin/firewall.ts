@@ -8,7 +8,10 @@ import { hostRelease } from "./recipe";
 import { hostResolver } from "./resolver";
 import { run } from "./run";
 
-/** Keeps a twin's hosts away from the real site, until the workstation reboots. @param inventory as data */
+/**
+ * Keeps a twin's hosts away from the real site, until the workstation reboots.
+ * @param inventory as data
+ */
 export async function ensureFirewall(network: TwinNetwork, inventory: unknown): Promise<void> {
   const resolvers = hostResolver();
   const plan = planFirewall(

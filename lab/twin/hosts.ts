@@ -26,7 +26,10 @@ import { hostResolver } from "./resolver";
 import { sshArguments } from "./ssh";
 import { run } from "./run";
 
-/** Label on everything a stack owns in the Docker daemon. `down` uses it to find what is no longer in the plan. */
+/**
+ * Label on everything a stack owns in the Docker daemon. `down` uses it to find what is no longer
+ * in the plan.
+ */
 export const STACK_LABEL = "croft.stack";
 /** What a container records about its host, for when the host is no longer in the inventory. */
 export const HOST_LABEL = "croft.host";
@@ -84,8 +87,9 @@ export async function containerState(docker: Docker, host: TwinHost): Promise<st
 }
 
 /**
- * Starts a host that exists but is not running, with the current device numbers of its disks. SSH keys are copied only at
- * the first start, so that later changes to those files survive a power cut.
+ * Starts a host that exists but is not running, with the current device numbers of its disks. SSH
+ * keys are copied only at the first start, so that later changes to those files survive a power
+ * cut.
  */
 export async function startHost(docker: Docker, host: TwinHost, paths: StackPaths): Promise<void> {
   const devices = await ensureDisks(host);
@@ -128,8 +132,8 @@ export async function startHost(docker: Docker, host: TwinHost, paths: StackPath
 }
 
 /**
- * Arguments of `docker create` for a host. They come as close to a real machine as possible without privileged mode, which
- * fails if the workstation itself lacks a capability.
+ * Arguments of `docker create` for a host. They come as close to a real machine as possible without
+ * privileged mode, which fails if the workstation itself lacks a capability.
  * @param status text of the workstation's /proc/self/status
  */
 export function createArguments(
@@ -148,7 +152,8 @@ export function createArguments(
     `--label=${CHECKOUT_LABEL}=${projectRoot()}`,
     `--network=${plan.network.name}`,
     `--ip=${host.address}`,
-    // On a network without IPv6, Docker removes ::1 from the loopback interface; every real machine has it.
+    // On a network without IPv6, Docker removes ::1 from the loopback interface; every real machine
+    // has it.
     "--sysctl=net.ipv6.conf.lo.disable_ipv6=0",
     ...grantable(status).map((name) => `--cap-add=${name}`),
     "--security-opt=seccomp=unconfined",
@@ -162,7 +167,8 @@ export function createArguments(
     "--tmpfs=/run/lock",
     "--shm-size=1g",
     "--pids-limit=-1",
-    // The root is an overlay, and overlays cannot be stacked: container runtimes inside need a plain file system.
+    // The root is an overlay, and overlays cannot be stacked: container runtimes inside need a
+    // plain file system.
     `--volume=${host.varVolume}:/var`,
     `--volume=${nasVolumeOf(plan.stack)}:${twinNasFolder}`,
     "--stop-signal=SIGRTMIN+3", // systemd's signal for an orderly halt
@@ -189,7 +195,8 @@ async function ensureNetwork(docker: Docker, plan: TwinPlan): Promise<void> {
 
 /** Waits until a command over SSH succeeds and systemd has finished starting. */
 export async function waitForSsh(docker: Docker, host: TwinHost, paths: StackPaths): Promise<void> {
-  // is-system-running returns 1 for "degraded", in which a container may remain; what matters is that startup has finished.
+  // is-system-running returns 1 for "degraded", in which a container may remain; what matters is
+  // that startup has finished.
   const probe = "systemctl is-system-running --wait >/dev/null; true";
   const deadline = Date.now() + 60_000;
   while (Date.now() < deadline) {

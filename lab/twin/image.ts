@@ -44,7 +44,10 @@ export async function ensureImage(docker: Docker, progress: Progress): Promise<s
   return tag;
 }
 
-/** Removes images of other recipes. Docker refuses to remove one that hosts still use; a later build removes it then. */
+/**
+ * Removes images of other recipes. Docker refuses to remove one that hosts still use; a later build
+ * removes it then.
+ */
 async function removeOthers(docker: Docker, hash: string): Promise<void> {
   const tags = await docker.run(
     "image",
@@ -66,7 +69,8 @@ function imageCache(): string {
 }
 
 async function buildTar(recipe: ImageRecipe, tar: string): Promise<void> {
-  // Written under another name and then renamed, so that a file with the final name is always complete.
+  // Written under another name and then renamed, so that a file with the final name is always
+  // complete.
   const half = `${tar}.${process.pid}.tar`;
   try {
     const args = mmdebstrapArguments(recipe, imageFolder(), half);
@@ -81,7 +85,10 @@ function imageFolder(): string {
   return join(packageRoot(), "lab", "twin", "image");
 }
 
-/** The recipe with this workstation's Debian mirror, so that the build works wherever the workstation's own apt does. */
+/**
+ * The recipe with this workstation's Debian mirror, so that the build works wherever the
+ * workstation's own apt does.
+ */
 function workstationRecipe(): ImageRecipe {
   const release = hostRelease(process.env);
   return {

@@ -3,7 +3,10 @@ import { isMapping } from "../../inventory/is-mapping";
 import { inventoryData } from "../../inventory/parse";
 import type { HostFacts } from "./plan";
 
-/** A stack's inventory and its includes as one text. @param file another one than the stack's own, relative to the project */
+/**
+ * A stack's inventory and its includes as one text.
+ * @param file another one than the stack's own, relative to the project
+ */
 export function flatInventory(project: string, stack: string, file?: string): string {
   const inventory = declaredInventory(project, stack, file);
   return isMapping(inventory) ? JSON.stringify({ ...inventory, include: undefined }) : "";
@@ -20,8 +23,9 @@ interface HostShape {
 }
 
 /**
- * The hosts of an inventory that are not declared offline. The text cannot be validated yet, since it may lack what only
- * the twin adds (host keys). The engine reports all faults a moment later, with line and column.
+ * The hosts of an inventory that are not declared offline. The text cannot be validated yet, since
+ * it may lack what only the twin adds (host keys). The engine reports all faults a moment later,
+ * with line and column.
  * @param text the inventory, YAML
  */
 export function hostFacts(text: string): HostFacts[] {

@@ -15,7 +15,8 @@ export interface KeyPair {
 async function ensureKeyPair(path: string): Promise<KeyPair> {
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   if (!existsSync(path) || !existsSync(`${path}.pub`)) {
-    // Removes a lone half first: ssh-keygen asks before it overwrites a file, and nobody is there to answer.
+    // Removes a lone half first: ssh-keygen asks before it overwrites a file, and nobody is there
+    // to answer.
     await run("sh", ["-c", 'rm -f "$1" "$1.pub"', "sh", path]);
     await run("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-C", "croft-lab", "-f", path]);
   }
@@ -34,7 +35,9 @@ export function ensureHostKey(paths: StackPaths, host: Pick<TwinHost, "name">): 
   return ensureKeyPair(join(paths.hostKeys, host.name));
 }
 
-/** Writes the stack's known_hosts file for OpenSSH, so that a manual `ssh` is as strict as Croft. */
+/**
+ * Writes the stack's known_hosts file for OpenSSH, so that a manual `ssh` is as strict as Croft.
+ */
 export function writeKnownHosts(
   paths: StackPaths,
   hosts: readonly Pick<TwinHost, "name" | "address">[],

@@ -3,8 +3,9 @@ import { dirname, join } from "node:path";
 import type { Progress } from "../progress";
 
 /**
- * Kernel limits that all hosts of a lab share, as they share the kernel. The defaults are meant for one machine: kubelet,
- * containerd and systemd together take about twenty inotify instances, and root has 128 on all hosts together.
+ * Kernel limits that all hosts of a lab share, as they share the kernel. The defaults are meant for
+ * one machine: kubelet, containerd and systemd together take about twenty inotify instances, and
+ * root has 128 on all hosts together.
  */
 const WANTED: Readonly<Record<string, number>> = {
   "fs.inotify.max_user_instances": 8192,
@@ -18,7 +19,10 @@ export function tooLow(now: Readonly<Record<string, number>>): Record<string, nu
   );
 }
 
-/** Raises what is too low. @param record file that keeps the previous values, for {@link restoreLimits} */
+/**
+ * Raises what is too low.
+ * @param record file that keeps the previous values, for {@link restoreLimits}
+ */
 export function raiseLimits(record: string, progress: Progress): void {
   const now = Object.fromEntries(Object.keys(WANTED).map((name) => [name, Number(read(name))]));
   const low = tooLow(now);
@@ -27,7 +31,8 @@ export function raiseLimits(record: string, progress: Progress): void {
   }
   const before = existsSync(record) ? (JSON.parse(readFileSync(record, "utf8")) as object) : {};
   mkdirSync(dirname(record), { recursive: true });
-  // The oldest values win: if somebody lowers the limits and a lab raises them again, the original ones are still restored.
+  // The oldest values win: if somebody lowers the limits and a lab raises them again, the original
+  // ones are still restored.
   writeFileSync(record, JSON.stringify({ ...low, ...before }));
   for (const name of Object.keys(low)) {
     progress(`workstation: raising ${name} from ${low[name]} to ${WANTED[name]} while labs are up`);

@@ -9,15 +9,18 @@ export interface MirrorFacts {
   readonly lock: string;
   readonly http: string;
   readonly registry: string;
-  /** The version of Ceph that the mirror has in place of the inventory's. @default absent: it has the inventory's */
+  /**
+   * The version of Ceph that the mirror has in place of the inventory's.
+   * @default absent: it has the inventory's
+   */
   readonly ceph?: string;
   /** What neither the mirror nor upstream provides. @default nothing */
   readonly unavailable?: Unavailable;
 }
 
 /**
- * What the twin overrides in an inventory, as YAML that Croft merges over it: how to reach the hosts, the workstation's
- * architecture instead of the real one, and where artifacts come from.
+ * What the twin overrides in an inventory, as YAML that Croft merges over it: how to reach the
+ * hosts, the workstation's architecture instead of the real one, and where artifacts come from.
  * @param hostKeys public host keys by host name
  * @param virtualIp the inventory's, if it has one
  * @param mirror absent if no mirror is running; the inventory's own settings apply then

@@ -53,8 +53,9 @@ export const diskFile = (folder: string, host: string, index: number): string =>
   join(folder, `${host}-disk${index}.img`);
 
 /**
- * One container per host, on a network of the stack's own. An existing host keeps its address. A new one gets its address
- * from the inventory if that lies in this network, or else the next free one from .101 up, in name order.
+ * One container per host, on a network of the stack's own. An existing host keeps its address. A
+ * new one gets its address from the inventory if that lies in this network, or else the next free
+ * one from .101 up, in name order.
  * @param diskFolder folder of the disk files
  * @param existing hosts that exist already, including those that are no longer in the inventory
  * @throws Error when two hosts claim the same address, or there are more hosts than addresses
@@ -108,7 +109,10 @@ export function planTwin(
   };
 }
 
-/** The inventory's virtual IP if it is in the twin's network, or else .100, which is never assigned automatically. */
+/**
+ * The inventory's virtual IP if it is in the twin's network, or else .100, which is never assigned
+ * automatically.
+ */
 export function twinVirtualIp(address: string, network: TwinNetwork): string {
   const prefix = prefixOf(network);
   return ownAddress(address, prefix) ?? `${prefix}100`;
@@ -126,8 +130,9 @@ function ownAddress(address: string | undefined, prefix: string): string | undef
 }
 
 /**
- * 10.77.0.0/24 for `lab`. Other stacks get a /24 of 10.77.0.0/16 by hash, so that several labs can run side by side. None
- * of them overlaps with the site it stands for, which the workstation may have to reach at the same time.
+ * 10.77.0.0/24 for `lab`. Other stacks get a /24 of 10.77.0.0/16 by hash, so that several labs can
+ * run side by side. None of them overlaps with the site it stands for, which the workstation may
+ * have to reach at the same time.
  */
 export function twinNetwork(stack: string): TwinNetwork {
   const hash = createHash("sha256").update(stack).digest();

@@ -1,7 +1,10 @@
 import { createHash } from "node:crypto";
 import { posix } from "node:path";
 
-/** What a plain Debian server has before Croft runs. Packages that Croft installs do not belong here. */
+/**
+ * What a plain Debian server has before Croft runs. Packages that Croft installs do not belong
+ * here.
+ */
 export const PACKAGES = [
   "systemd",
   "systemd-sysv",
@@ -27,7 +30,10 @@ export const PACKAGES = [
   "less",
 ] as const;
 
-/** What Croft installs on most hosts. A host that has all its packages runs no apt, which makes a test's site quicker to create. */
+/**
+ * What Croft installs on most hosts. A host that has all its packages runs no apt, which makes a
+ * test's site quicker to create.
+ */
 export const PRELOADED_PACKAGES = [
   "borgbackup",
   "borgmatic",
@@ -42,13 +48,17 @@ export const PRELOADED_PACKAGES = [
   "wireguard-tools",
 ] as const;
 
-/** Units that have no use in a container, wait for hardware that it does not have, or would change the workstation. */
+/**
+ * Units that have no use in a container, wait for hardware that it does not have, or would change
+ * the workstation.
+ */
 const MASKED_UNITS = [
   "systemd-udevd.service",
   "systemd-udev-trigger.service",
   "systemd-modules-load.service",
   "systemd-remount-fs.service",
-  // When it stops, it unregisters all binary formats of the kernel, which are the workstation's too.
+  // When it stops, it unregisters all binary formats of the kernel, which are the workstation's
+  // too.
   "systemd-binfmt.service",
   "sys-kernel-config.mount",
   "sys-kernel-debug.mount",
@@ -110,7 +120,8 @@ export const FILES = [
  */
 export function mmdebstrapArguments(recipe: ImageRecipe, folder: string, tar: string): string[] {
   const hooks = [
-    // Hosts with a common host key could impersonate each other, so each gets its own before its first start.
+    // Hosts with a common host key could impersonate each other, so each gets its own before its
+    // first start.
     `rm -f "$1"/etc/ssh/ssh_host_*`,
     `: > "$1/etc/machine-id"`,
     `: > "$1/etc/hostname"; : > "$1/etc/hosts"; rm -f "$1/etc/resolv.conf"; : > "$1/etc/resolv.conf"`,
@@ -138,13 +149,17 @@ export function recipeHash(recipe: ImageRecipe): string {
   return createHash("sha256").update(everything).digest("hex").slice(0, 12);
 }
 
-/** Whether an apt source names a key file that a plain Debian lacks. Apt would refuse the source on a host. */
+/**
+ * Whether an apt source names a key file that a plain Debian lacks. Apt would refuse the source on
+ * a host.
+ */
 const hasOwnKey = (source: string): boolean =>
   /signed-by[=:]\s*\/(?!\S*\/debian-archive-)/i.test(source);
 
 /**
- * The paragraphs of deb822 apt sources for this Debian release, without comments: those whose `Suites` name the release or
- * one of its companions (`-updates`, `-security`). Sources with a key of their own, which are other vendors', are left out.
+ * The paragraphs of deb822 apt sources for this Debian release, without comments: those whose
+ * `Suites` name the release or one of its companions (`-updates`, `-security`). Sources with a key
+ * of their own, which are other vendors', are left out.
  */
 export function sourcesFor(release: string, deb822: readonly string[]): string {
   const kept = deb822
@@ -162,7 +177,10 @@ export function sourcesFor(release: string, deb822: readonly string[]): string {
   return kept.length === 0 ? "" : `${kept.join("\n\n")}\n`;
 }
 
-/** The same for one-line sources (`deb [options] URI suite component...`), which Debian's installer writes. Its DVD is left out. */
+/**
+ * The same for one-line sources (`deb [options] URI suite component...`), which Debian's installer
+ * writes. Its DVD is left out.
+ */
 export function oneLineSourcesFor(release: string, lines: readonly string[]): string {
   return lines
     .map((line) => line.trim())
@@ -177,8 +195,8 @@ export function oneLineSourcesFor(release: string, lines: readonly string[]): st
 }
 
 /**
- * Apt sources with the first mirror of a local list in place of that list, which the hosts do not have. Debian's cloud images
- * have such sources.
+ * Apt sources with the first mirror of a local list in place of that list, which the hosts do not
+ * have. Debian's cloud images have such sources.
  * @param read the text of a file
  * @throws Error if a list names no mirror
  * @see apt-transport-mirror(1)
@@ -204,10 +222,11 @@ export function withoutCompanions(release: string, sources: string): string {
 }
 
 /**
- * Arguments with which mmdebstrap's apt treats an expired list of packages as the workstation's apt does. Signatures are
- * checked either way. `--aptopt` would leave the setting in the image.
+ * Arguments with which mmdebstrap's apt treats an expired list of packages as the workstation's apt
+ * does. Signatures are checked either way. `--aptopt` would leave the setting in the image.
  *
- * @param dump what `apt-config dump Acquire::Check-Valid-Until` prints: nothing, unless the workstation's owner has set it
+ * @param dump what `apt-config dump Acquire::Check-Valid-Until` prints: nothing, unless the
+ * workstation's owner has set it
  */
 export function expiryHooks(dump: string): string[] {
   const setting = /^Acquire::Check-Valid-Until "\w+";$/im.exec(dump)?.[0];

@@ -5,7 +5,10 @@ import type { Docker } from "./docker";
 import { STACK_LABEL } from "./hosts";
 import type { TwinHost } from "./plan";
 
-/** Names of what a stack owns in the Docker daemon. Found by label, so this does not depend on the inventory. */
+/**
+ * Names of what a stack owns in the Docker daemon. Found by label, so this does not depend on the
+ * inventory.
+ */
 export async function ownedBy(
   docker: Docker,
   stack: string,

@@ -28,7 +28,10 @@ export interface Workstation {
 }
 
 export interface Kernel {
-  /** The controllers of cgroup v2; undefined with cgroup v1, on which kubeadm's check of the kernel is skipped. */
+  /**
+   * The controllers of cgroup v2; undefined with cgroup v1, on which kubeadm's check of the kernel
+   * is skipped.
+   */
   readonly controllers: readonly string[] | undefined;
   readonly hasConfig: boolean;
   readonly missingModules: readonly string[];
@@ -77,13 +80,19 @@ export function kernelFaults(kernel: Kernel, hasCluster: boolean): string[] {
   ].filter((fault) => fault !== false);
 }
 
-/** On two slow cores, the eight nodes and load balancers of the example `optiplex` leave no processor time even when idle. */
+/**
+ * On two slow cores, the eight nodes and load balancers of the example `optiplex` leave no
+ * processor time even when idle.
+ */
 const HOSTS_PER_CPU = 3;
 
 /** A control plane that is also a worker uses about this much. */
 const GIB_PER_HOST = 1.2;
 
-/** Why the twin of a site with Kubernetes may be too large. It is no fault, since machines and roles differ. */
+/**
+ * Why the twin of a site with Kubernetes may be too large. It is no fault, since machines and roles
+ * differ.
+ */
 export function sizeWarning(
   hosts: number,
   { cpus, memoryGiB }: { readonly cpus: number; readonly memoryGiB: number },
@@ -118,7 +127,10 @@ async function readKernel(): Promise<Kernel> {
   };
 }
 
-/** Checks the workstation, and loads the hosts' kernel modules. @throws Error with all that the lab cannot work with */
+/**
+ * Checks the workstation, and loads the hosts' kernel modules.
+ * @throws Error with all that the lab cannot work with
+ */
 export async function requireWorkstation(hasCluster: boolean): Promise<void> {
   const fault = workstationFault({
     platform: process.platform,

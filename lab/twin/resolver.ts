@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from "node:fs";
 
 /**
- * Where a workstation names its DNS servers. If the first file names only a local stub, the others have the servers that
- * the stub forwards to.
+ * Where a workstation names its DNS servers. If the first file names only a local stub, the others
+ * have the servers that the stub forwards to.
  * @see systemd-resolved.service(8), "/etc/resolv.conf"; NetworkManager.conf(5), "dns"
  */
 const resolverFiles = [
@@ -12,8 +12,8 @@ const resolverFiles = [
 ];
 
 /**
- * A host's resolv.conf, from the first of the workstation's files that names a usable server. A twin has no IPv6 route, and
- * a loopback address would make CoreDNS forward to itself.
+ * A host's resolv.conf, from the first of the workstation's files that names a usable server. A
+ * twin has no IPv6 route, and a loopback address would make CoreDNS forward to itself.
  * @param texts of {@link resolverFiles}
  * @throws Error if none does
  */

@@ -18,7 +18,8 @@ export interface RunResult {
 
 /**
  * Runs a command and captures its output.
- * @throws Error with the command and the end of its output, when it fails, cannot start or times out
+ * @throws Error with the command and the end of its output, when it fails, cannot start or times
+ * out
  */
 export function run(
   executable: string,
@@ -81,7 +82,8 @@ export function runAttached(
       env: options.env ?? process.env,
       stdio: "inherit",
     });
-    // Ctrl-C reaches the child too. We wait for it, since it may have work to finish: an engine cancels its steps.
+    // Ctrl-C reaches the child too. We wait for it, since it may have work to finish: an engine
+    // cancels its steps.
     const wait = () => undefined;
     process.on("SIGINT", wait);
     child.on("error", (error) => reject(new Error(`running ${executable}: ${error.message}`)));

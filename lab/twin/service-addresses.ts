@@ -13,7 +13,8 @@ export interface TwinServices {
 }
 
 /**
- * An inventory's Service addresses, moved into the twin's network with their last octets. Empty if they are already in it.
+ * An inventory's Service addresses, moved into the twin's network with their last octets. Empty if
+ * they are already in it.
  * @param beside an address in that network
  */
 export function twinServices(inventory: string, beside: string | undefined): TwinServices {

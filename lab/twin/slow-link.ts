@@ -3,8 +3,9 @@ import type { TwinHost } from "./plan";
 import { run } from "./run";
 
 /**
- * `undo`: connects the host to its network directly again. Arguments of every script: $1 the workstation's end of the
- * host's link, $2 the network's bridge, $3 a folder for runtime files, which exists while the link is slow.
+ * `undo`: connects the host to its network directly again. Arguments of every script: $1 the
+ * workstation's end of the host's link, $2 the network's bridge, $3 a folder for runtime files,
+ * which exists while the link is slow.
  */
 const UNDO = `link=$1 network=$2 folder=$3 bridge=\${3##*/}
 undo() {
@@ -24,8 +25,9 @@ while [ -e "/sys/class/net/$link" ]; do sleep 1 & wait $!; done
 undo`;
 
 /**
- * The host's link leaves the network's bridge for one of its own. A filter carries the packets between the two and holds
- * each back, $4 milliseconds in each direction. Many kernels have no netem, which would do the same.
+ * The host's link leaves the network's bridge for one of its own. A filter carries the packets
+ * between the two and holds each back, $4 milliseconds in each direction. Many kernels have no
+ * netem, which would do the same.
  */
 const SLOW = `${UNDO}trap undo EXIT
 mkdir -p "$folder"
@@ -54,7 +56,8 @@ while [ -d "$2" ]; do sleep 0.1; done
 basename "$(readlink "/sys/class/net/$1/master")"`;
 
 /**
- * Delays every packet between a host and everybody else, until it is called with 0 or the host stops.
+ * Delays every packet between a host and everybody else, until it is called with 0 or the host
+ * stops.
  * @param milliseconds in each direction: a round trip takes twice as long
  */
 export async function slowDown(

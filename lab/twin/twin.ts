@@ -66,7 +66,8 @@ export class Twin {
 
   /**
    * Starts the hosts and writes the overlay. Running hosts are left as they are.
-   * @param serve called once the network exists, since a mirror listens on the workstation's address in it
+   * @param serve called once the network exists, since a mirror listens on the workstation's
+   * address in it
    */
   async up(progress: Progress, serve?: (gateway: string) => Promise<MirrorFacts>): Promise<void> {
     mkdirSync(this.paths.folder, { recursive: true, mode: 0o700 });
@@ -116,7 +117,10 @@ export class Twin {
     return host;
   }
 
-  /** Removes strays that are no longer part of the site. @param leaving names of those that still have resources */
+  /**
+   * Removes strays that are no longer part of the site.
+   * @param leaving names of those that still have resources
+   */
   async removeStrays(leaving: ReadonlySet<string>, progress: Progress): Promise<void> {
     for (const host of this.strays) {
       if (leaving.has(host.name)) {

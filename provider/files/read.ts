@@ -5,7 +5,10 @@ import { sha256, rows } from "../text";
 
 const READ = shellScripts(__dirname, "files.sh")("read_files");
 
-/** `stat -c` format that shows whether a file was touched since an Artifact installed it: size, times and inode. */
+/**
+ * `stat -c` format that shows whether a file was touched since an Artifact installed it: size,
+ * times and inode.
+ */
 export const STAMP = "%s:%.9Y:%.9Z:%i";
 
 export interface FileSpec {
@@ -18,7 +21,8 @@ export interface FileSpec {
 }
 
 /**
- * The files of one host as they are, by path; missing ones are left out. Content is compared by hash.
+ * The files of one host as they are, by path; missing ones are left out. Content is compared by
+ * hash.
  *
  * @param sensitive true: content that differs never leaves the host
  */
@@ -74,7 +78,10 @@ function liveOwner(declared: string, names: string, ids: string): string {
   return /^\d+:\d+$/.test(declared) || names.includes("UNKNOWN") ? ids : names;
 }
 
-/** Rows of sha256sum(1): "HASH  PATH"; after a leading backslash, backslashes in the path are doubled. */
+/**
+ * Rows of sha256sum(1): "HASH PATH"; after a leading backslash, backslashes in the path are
+ * doubled.
+ */
 function parseSums(text: string | undefined): Map<string, string> {
   return new Map(
     rows(text).map((row) => {

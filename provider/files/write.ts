@@ -11,7 +11,8 @@ const REMOVE = script("remove_file");
 
 /**
  * Writes one file atomically; missing parent folders are created with 0755 root:root.
- * @param checker shell text that must exit 0 for the candidate file at `$candidate`; "" accepts everything
+ * @param checker shell text that must exit 0 for the candidate file at `$candidate`; "" accepts
+ * everything
  */
 export async function writeFile(
   session: Session,

@@ -7,13 +7,16 @@ export type ReplaceRule = (property: string, path: string) => boolean;
 
 const NEVER: ReplaceRule = () => false;
 
-/** Whether two values mean the same although they are written differently; asked at every level, outermost first. */
+/**
+ * Whether two values mean the same although they are written differently; asked at every level,
+ * outermost first.
+ */
 export type SameRule = (old: unknown, now: unknown) => boolean;
 
 /**
  * Every difference between two sets of properties, by path, as deep as it goes: `packages.haproxy`,
- * `dropIns["10-croft.conf"]`, `rules[3].port`. An unknown new value differs from everything. A `null` equals an absent
- * property, since the wire format does not always distinguish them.
+ * `dropIns["10-croft.conf"]`, `rules[3].port`. An unknown new value differs from everything. A
+ * `null` equals an absent property, since the wire format does not always distinguish them.
  */
 export function detailedDiff(
   olds: Readonly<Record<string, unknown>>,

@@ -29,7 +29,10 @@ export class EngineLog {
     this.client = new engineGrpc.EngineClient(address, credentials.createInsecure(), GRPC_OPTIONS);
   }
 
-  /** Never fails: a lost line must not fail a step. Ephemeral lines only appear on the resource's row. */
+  /**
+   * Never fails: a lost line must not fail a step. Ephemeral lines only appear on the resource's
+   * row.
+   */
   log(severity: Severity, text: string, urn = "", ephemeral = false): void {
     const request = new engineProto.LogRequest();
     request.setSeverity(SEVERITIES[severity]);

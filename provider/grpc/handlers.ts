@@ -59,7 +59,8 @@ export interface DiffAnswer {
   /** Every differing property by path (`a.b[0]["c.d"]`); empty when nothing differs. */
   readonly diffs: ReadonlyMap<string, DiffKind>;
   /**
-   * True if paths compare old inputs with new ones (the display then shows these); false for old outputs.
+   * True if paths compare old inputs with new ones (the display then shows these); false for old
+   * outputs.
    * @default true
    */
   readonly inputDiff?: boolean;
@@ -132,11 +133,13 @@ export type DiffConfigCall = Omit<DiffCall, Exclude<keyof OperationCall, "urn">>
 type Awaitable<T> = T | Promise<T>;
 
 /**
- * A provider as plain functions over plain values. Values arrive without secret marks (the engine puts them back on
- * outputs of the same name); an output that is secret by itself is returned as `Secret`. Without `invoke`, functions
- * answer UNIMPLEMENTED. Without the other optional handlers, inputs and configuration are accepted unchanged.
+ * A provider as plain functions over plain values. Values arrive without secret marks (the engine
+ * puts them back on outputs of the same name); an output that is secret by itself is returned as
+ * `Secret`. Without `invoke`, functions answer UNIMPLEMENTED. Without the other optional handlers,
+ * inputs and configuration are accepted unchanged.
  *
- * A thrown error fails the step with its message alone; `InitFailedError` also keeps what was created.
+ * A thrown error fails the step with its message alone; `InitFailedError` also keeps what was
+ * created.
  */
 export interface ProviderHandlers {
   /** Version reported to the engine, semantic version without "v". */

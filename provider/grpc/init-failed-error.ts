@@ -14,8 +14,8 @@ export interface InitFailedDetails {
 }
 
 /**
- * The object exists but is not as it should be. The engine keeps its state, fails the step with the reasons, and updates
- * the object at the next run.
+ * The object exists but is not as it should be. The engine keeps its state, fails the step with the
+ * reasons, and updates the object at the next run.
  */
 export class InitFailedError extends Error {
   constructor(
@@ -26,7 +26,10 @@ export class InitFailedError extends Error {
     this.name = "InitFailedError";
   }
 
-  /** The error in gRPC's richer error model: a google.rpc.Status with the details, in a trailer of a fixed name. */
+  /**
+   * The error in gRPC's richer error model: a google.rpc.Status with the details, in a trailer of a
+   * fixed name.
+   */
   toServiceError(): Partial<ServiceError> {
     const failed = new providerProto.ErrorResourceInitFailed();
     failed.setId(this.details.id);

@@ -1,8 +1,9 @@
 import type { ProviderHandlers, ResourceHandlers } from "./handlers";
 
 /**
- * Loads the handlers only in the process that needs them. The engine starts a provider twice per run, once to read
- * and once to ask about its configuration, and waits both times. The second process gets no request about a resource.
+ * Loads the handlers only in the process that needs them. The engine starts a provider twice per
+ * run, once to read and once to ask about its configuration, and waits both times. The second
+ * process gets no request about a resource.
  */
 export function lateHandlers(
   version: string,

@@ -8,10 +8,16 @@ export const ASSET_SIGNATURE = "c44067f5952c0a294b673a41bacd8c17";
 export const RESOURCE_SIGNATURE = "5cf8f73096256a8f31e491e813e4eb8e";
 export const OUTPUT_SIGNATURE = "d0e6a833031e9bbcd3f4e8bde6ca49a4";
 
-/** A value that is known only after the update. The engine sends it in previews and accepts it as "unknown". */
+/**
+ * A value that is known only after the update. The engine sends it in previews and accepts it as
+ * "unknown".
+ */
 export const UNKNOWN = "04da6b54-80e4-46f7-96ec-b56ff0331ba9";
 
-/** The other spellings, one per type, which older parts of the engine use. All of them become `UNKNOWN`. */
+/**
+ * The other spellings, one per type, which older parts of the engine use. All of them become
+ * `UNKNOWN`.
+ */
 const UNKNOWN_SPELLINGS = new Set([
   UNKNOWN,
   "1c4a061d-8072-4f0a-a4cb-0ff528b18fe7", // bool

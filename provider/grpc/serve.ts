@@ -37,14 +37,15 @@ export async function listen(handlers: ProviderHandlers): Promise<Serving> {
 }
 
 /**
- * Main loop of a plugin process: prints the port on standard output, where the engine reads it, serves until the engine
- * is gone or asks it to exit, then stops what is running on hosts.
+ * Main loop of a plugin process: prints the port on standard output, where the engine reads it,
+ * serves until the engine is gone or asks it to exit, then stops what is running on hosts.
  */
 export async function serve(handlers: ProviderHandlers): Promise<void> {
   // A plugin mostly waits, and V8's optimising compiler would take a quarter of its processor time.
   setFlagsFromString("--no-opt");
   const serving = await listen(handlers);
-  // The engine passes its address as the first argument. Old engines do so only here, new ones also in the handshake.
+  // The engine passes its address as the first argument. Old engines do so only here, new ones also
+  // in the handshake.
   const address = process.argv[2];
   if (address !== undefined && address !== "") {
     serving.engine.connect(address);
@@ -61,8 +62,8 @@ export async function serve(handlers: ProviderHandlers): Promise<void> {
     setTimeout(() => process.exit(1), 4_000).unref();
     void serving.stop().finally(() => process.exit(0));
   };
-  // The engine stops a plugin with SIGINT and kills it five seconds later. Ctrl-C does not arrive here: the engine starts
-  // plugins in a process group of their own, and sends Cancel.
+  // The engine stops a plugin with SIGINT and kills it five seconds later. Ctrl-C does not arrive
+  // here: the engine starts plugins in a process group of their own, and sends Cancel.
   process.on("SIGINT", end);
   process.on("SIGTERM", end);
   watchParent(end);
@@ -74,8 +75,8 @@ const PERIOD_MILLISECONDS = 1000;
 const parent = process.ppid;
 
 /**
- * Calls `gone` once when the parent process has exited. A killed engine sends no Cancel, and an orphaned plugin would go
- * on changing hosts that a new run is changing too.
+ * Calls `gone` once when the parent process has exited. A killed engine sends no Cancel, and an
+ * orphaned plugin would go on changing hosts that a new run is changing too.
  */
 function watchParent(gone: () => void): void {
   const timer = setInterval(() => {

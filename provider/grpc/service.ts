@@ -19,7 +19,10 @@ export interface ServiceContext {
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 type Method = handleUnaryCall<any, any>;
 
-/** The methods of `pulumirpc.ResourceProvider` over plain handlers; gRPC answers UNIMPLEMENTED for all others. */
+/**
+ * The methods of `pulumirpc.ResourceProvider` over plain handlers; gRPC answers UNIMPLEMENTED for
+ * all others.
+ */
 export function providerService(
   handlers: ProviderHandlers,
   { engine, stop }: ServiceContext,
@@ -210,7 +213,10 @@ function diffCall(request: proto.DiffRequest): DiffConfigCall {
   };
 }
 
-/** Type and name out of `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`; a name may itself contain "::". */
+/**
+ * Type and name out of `urn:pulumi:STACK::PROJECT::PARENT$TYPE::NAME`; a name may itself contain
+ * "::".
+ */
 function describe(urn: string): ResourceCall {
   const parts = urn.split("::");
   const type = parts[2]?.split("$").at(-1) ?? "";

@@ -9,10 +9,16 @@ import {
   UNKNOWN,
 } from "./sentinels";
 
-/** Properties of a resource as plain JSON: `UNKNOWN` for unknown values, assets as the engine sends them. */
+/**
+ * Properties of a resource as plain JSON: `UNKNOWN` for unknown values, assets as the engine sends
+ * them.
+ */
 export type Properties = Record<string, unknown>;
 
-/** What the engine sent, as plain values: secrets and outputs unwrapped, resource references as their id or URN. */
+/**
+ * What the engine sent, as plain values: secrets and outputs unwrapped, resource references as
+ * their id or URN.
+ */
 export function fromStruct(struct: Struct | undefined): Properties {
   if (struct === undefined) {
     return {};
@@ -20,7 +26,10 @@ export function fromStruct(struct: Struct | undefined): Properties {
   return unwrap(struct.toJavaScript()) as Properties;
 }
 
-/** Plain values for the engine; `undefined` properties are left out, `Secret` values keep their mark. */
+/**
+ * Plain values for the engine; `undefined` properties are left out, `Secret` values keep their
+ * mark.
+ */
 export function toStruct(properties: Properties): Struct {
   return Struct.fromJavaScript(wrap(properties) as Parameters<typeof Struct.fromJavaScript>[0]);
 }

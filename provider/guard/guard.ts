@@ -1,4 +1,7 @@
-/** What a host needs to know about a change that may lock us out, so that it can restore the old state by itself. */
+/**
+ * What a host needs to know about a change that may lock us out, so that it can restore the old
+ * state by itself.
+ */
 export interface Guard {
   /** Files and folders to restore. */
   readonly paths: readonly string[];
@@ -12,8 +15,9 @@ export interface Guard {
 const SSH = "ssh.service";
 
 /**
- * The guard for a unit that sets addresses, routes or a firewall, where one wrong entry can lock us out. Of all that a login
- * depends on, Croft changes only such units and root's authorized keys: a kind that changes more of it needs a guard too.
+ * The guard for a unit that sets addresses, routes or a firewall, where one wrong entry can lock us
+ * out. Of all that a login depends on, Croft changes only such units and root's authorized keys: a
+ * kind that changes more of it needs a guard too.
  * @param paths what changes besides the unit
  */
 export function guardOfNetwork(unit: string, ...paths: readonly string[]): Guard {

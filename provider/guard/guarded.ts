@@ -15,8 +15,8 @@ import { CONFIRM, GUARDED, REVERTED, REVERTING } from "./shell";
 const RETURN_MILLISECONDS = 120_000;
 
 /**
- * Makes a change that may lock us out, and proves with a new connection that it did not. Otherwise the host restores the
- * old state by itself and the change fails.
+ * Makes a change that may lock us out, and proves with a new connection that it did not. Otherwise
+ * the host restores the old state by itself and the change fails.
  * @param run runs a script like any other change
  * @throws RemoteError saying whether the old state is back
  */

@@ -14,9 +14,9 @@ export const REVERTING = 4;
 const UNDECIDED_SECONDS = CHANGE_SECONDS + PROOF_SECONDS + 15;
 
 /**
- * Runs before every probe. The change of a killed run stays in place until its deadline. A read meanwhile would mistake
- * it for the host's state and see nothing to do, and a moment later it would be rolled back, perhaps in the middle of a
- * run.
+ * Runs before every probe. The change of a killed run stays in place until its deadline. A read
+ * meanwhile would mistake it for the host's state and see nothing to do, and a moment later it
+ * would be rolled back, perhaps in the middle of a run.
  */
 export const DECIDED = `
 n=0

@@ -92,13 +92,18 @@ export const remove: Handler<"delete"> = async (run, call) => {
   });
 };
 
-/** The other hosts let one go that is no longer this stack's, as they do with one that is offline. */
+/**
+ * The other hosts let one go that is no longer this stack's, as they do with one that is offline.
+ */
 function withOffline(inputs: Properties, lost: ReadonlyMap<HostAccess, string>): Properties {
   const offline = [...lost.keys()].map((access) => ({ ...access, offline: true }));
   return replaceAccess(inputs, new Map(offline.map((access) => [access.host, access])));
 }
 
-/** A host that is off can still be forgotten. It keeps its record, so the next stack needs a consent. */
+/**
+ * A host that is off can still be forgotten. It keeps its record, so the next stack needs a
+ * consent.
+ */
 async function release(session: HostSession, access: HostAccess): Promise<void> {
   if (access.offline !== true) await releaseHost(session, access);
 }
@@ -115,8 +120,9 @@ async function claimHost(
 }
 
 /**
- * Checks a step in the preview. An unreachable host fails the preview of a new resource, as it does for an existing
- * one. Drift is shown even if the run will refuse to repair it, since hiding the difference helps nobody.
+ * Checks a step in the preview. An unreachable host fails the preview of a new resource, as it does
+ * for an existing one. Drift is shown even if the run will refuse to repair it, since hiding the
+ * difference helps nobody.
  */
 async function previewStep(run: Run, call: OperationCall, step: Step): Promise<void> {
   const { kind, declared } = step;

@@ -43,7 +43,10 @@ export const diff: Handler<"diff"> = async (run, call) => {
   return { diffs, deleteBeforeReplace: true };
 };
 
-/** The declared inputs, with the `kept` ones taken from the state. A new resource starts with the Pulumi program's values. */
+/**
+ * The declared inputs, with the `kept` ones taken from the state. A new resource starts with the
+ * Pulumi program's values.
+ */
 function withKeptInputs(kind: AnyKind, olds: Properties, news: Properties): Properties {
   const offline = (news["access"] as HostAccess | undefined)?.offline === true;
   const keptEntries = Object.entries(kind.onChange)
@@ -64,8 +67,8 @@ function checkInputs(kind: AnyKind, inputs: Properties): InputFault[] {
     .filter((property) => inputs[property] === undefined || inputs[property] === null)
     .map((property) => ({ property, reason: "is required" }));
   const faults = [...foreign, ...missing, ...accessFaults(inputs["access"])];
-  // `kind.check` may use any input, so it runs only if all are present and known. If some depend on resources that do not
-  // exist yet, it runs during the update and not in the preview.
+  // `kind.check` may use any input, so it runs only if all are present and known. If some depend on
+  // resources that do not exist yet, it runs during the update and not in the preview.
   if (faults.length === 0 && !containsUnknown(inputs)) {
     faults.push(...(kind.check?.(inputs) ?? []));
   }

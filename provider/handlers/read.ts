@@ -11,8 +11,8 @@ import type { Handler, Run } from "./run";
 export const read: Handler<"read"> = async (run, call) => {
   const kind = run.kinds.get(call.type);
   if (kind === undefined) {
-    // After a `git revert`, say. Reported as gone, so that the engine deletes nothing and the resources declared now
-    // can adopt what exists.
+    // After a `git revert`, say. Reported as gone, so that the engine deletes nothing and the
+    // resources declared now can adopt what exists.
     call.log(
       "warning",
       "from another version of Croft: dropped from the state, and adopted again if declared",
@@ -44,7 +44,8 @@ export const read: Handler<"read"> = async (run, call) => {
     } catch (error) {
       if (error instanceof NotOwnedError) {
         run.warn(call, `${error.message}, so it is not read`);
-        // With the inventory's address, the state would recognise a host that has no record as its own.
+        // With the inventory's address, the state would recognise a host that has no record as its
+        // own.
         return { ...kept, inputs: call.inputs };
       }
       if (error instanceof OfflineError) {
@@ -80,7 +81,10 @@ export const read: Handler<"read"> = async (run, call) => {
   return reading.catch(unlessReported(kept));
 };
 
-/** Warns if the state is older than the host's last run. @returns the inputs that keep this in the state */
+/**
+ * Warns if the state is older than the host's last run.
+ * @returns the inputs that keep this in the state
+ */
 async function noteMissedRun(
   run: Run,
   call: OperationCall,

@@ -16,7 +16,9 @@ export class Run {
   readonly reread = new Map<string, Properties>();
   /** What a read has to say about the declaration that follows it, by resource. */
   readonly inspections = new Map<string, (declared: Properties) => Promise<void>>();
-  /** The URN of each object that is declared in this run and survives renaming, by its type and ID. */
+  /**
+   * The URN of each object that is declared in this run and survives renaming, by its type and ID.
+   */
   readonly declared = new Map<string, string>();
   private readonly warned = new Set<string>();
   private ownHosts: Promise<void> | undefined;
@@ -37,7 +39,10 @@ export class Run {
     );
   }
 
-  /** The engine checks a resource before its step, also without a preview, so one foreign host keeps all others unchanged too. */
+  /**
+   * The engine checks a resource before its step, also without a preview, so one foreign host keeps
+   * all others unchanged too.
+   */
   requireOwnHosts(urn: string): Promise<void> {
     const ask = async () =>
       this.operations.requireOwn(urn, await this.book.beforehand(urn, await this.book.hosts(urn)));

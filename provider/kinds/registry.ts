@@ -30,7 +30,9 @@ export function findKinds(): string[] {
   );
 }
 
-/** Every kind by its type token. No read of theirs returns anything if a host could not be asked. */
+/**
+ * Every kind by its type token. No read of theirs returns anything if a host could not be asked.
+ */
 export async function loadKinds(): Promise<ReadonlyMap<string, AnyKind>> {
   const kinds = new Map<string, AnyKind>();
   for (const folder of findKinds()) {

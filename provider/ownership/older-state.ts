@@ -6,7 +6,10 @@ import type { StackState } from "../stack-state";
 import { identityOf, isOwn, machinesIn, type RecordedHost, utcText } from "./owner";
 import type { RunRecord } from "./record";
 
-/** The input in which a host's resource keeps a missed run, since a refresh or a failed run makes the state's time newer. */
+/**
+ * The input in which a host's resource keeps a missed run, since a refresh or a failed run makes
+ * the state's time newer.
+ */
 export const missedRunInput = "missedRun";
 
 const stateTimeOf = ({ stateTime, startedAt }: RunRecord) => stateTime ?? startedAt;

@@ -10,8 +10,9 @@ import type { HostRecord } from "./record";
 export const takeOverVariable = "CROFT_TAKE_OVER";
 
 /**
- * The moment of a site's first run, to the nanosecond. The engine saves it before any host is touched, and every later state of the
- * site has it, also one of an older Croft, or one that was renamed or imported. A `destroy` ends it.
+ * The moment of a site's first run, to the nanosecond. The engine saves it before any host is
+ * touched, and every later state of the site has it, also one of an older Croft, or one that was
+ * renamed or imported. A `destroy` ends it.
  * @returns "" for an empty state
  */
 export const identityOf = ({ resources }: StackState): string =>
@@ -29,7 +30,10 @@ export interface RecordedHost {
   readonly record: HostRecord;
 }
 
-/** Whether the stack with this state has set the host up. One without an identity is recognised by its key or its address. */
+/**
+ * Whether the stack with this state has set the host up. One without an identity is recognised by
+ * its key or its address.
+ */
 export function isOwn(state: StackState, { access, record }: RecordedHost): boolean {
   if (!record.isInUse) return false;
   if (record.run?.identity !== undefined) return record.run.identity === identityOf(state);
@@ -41,7 +45,10 @@ export function isOwn(state: StackState, { access, record }: RecordedHost): bool
     );
 }
 
-/** It holds for one machine and its present owner, so a variable that stays in a shell takes nothing else. */
+/**
+ * It holds for one machine and its present owner, so a variable that stays in a shell takes nothing
+ * else.
+ */
 const consentFor = ({ access, record }: RecordedHost): string =>
   `${access.host}:${sha256(`${access.hostKey.split(" ")[1]} ${record.run?.identity ?? ""}`).slice(0, 8)}`;
 

@@ -16,7 +16,10 @@ import {
 } from "./owner";
 import { type HostRecord, readRecord, writeRecord } from "./record";
 
-/** A host is needed that is not this stack's. Kinds treat it like one that is offline: they neither read nor change it. */
+/**
+ * A host is needed that is not this stack's. Kinds treat it like one that is offline: they neither
+ * read nor change it.
+ */
 export class NotOwnedError extends OfflineError {
   constructor(host: string, message: string) {
     super([host]);
@@ -25,7 +28,10 @@ export class NotOwnedError extends OfflineError {
   }
 }
 
-/** Which hosts one stack may change. Each host is asked once, and the state is read only if a host is in use or deleted from. */
+/**
+ * Which hosts one stack may change. Each host is asked once, and the state is read only if a host
+ * is in use or deleted from.
+ */
 export class Ownership {
   private readonly records = new Map<string, Promise<HostRecord>>();
 
@@ -66,13 +72,18 @@ export class Ownership {
     if (foreign.length > 0) throw new UsageError(describeRefusal(this.stack, foreign));
   }
 
-  /** @throws NotOwnedError if the host is foreign, or if it is deleted from and has been reinstalled or released */
+  /**
+   * @throws NotOwnedError if the host is foreign, or if it is deleted from and has been reinstalled
+   * or released
+   */
   async admit(reader: Reader, access: HostAccess, isDeletion: boolean): Promise<void> {
     const reason = await this.obstacle(await this.ask(reader, access), isDeletion);
     if (reason !== undefined) throw new NotOwnedError(access.host, reason);
   }
 
-  /** Of the hosts that have been asked already, those that `admit` refuses, each with the reason. */
+  /**
+   * Of the hosts that have been asked already, those that `admit` refuses, each with the reason.
+   */
   async knownObstacles(
     accesses: readonly HostAccess[],
     isDeletion: boolean,
@@ -86,14 +97,18 @@ export class Ownership {
     return obstacles;
   }
 
-  /** Makes a host this stack's, unless it is already. Its other resources wait for that, so a run that is killed can continue. */
+  /**
+   * Makes a host this stack's, unless it is already. Its other resources wait for that, so a run
+   * that is killed can continue.
+   */
   async claim(session: Session, access: HostAccess): Promise<void> {
     const [host, state] = await Promise.all([this.ask(session, access), this.state()]);
     if (isOwn(state, host)) return;
     if (identityOf(state) === "")
       throw new Error(`Pulumi has saved no state of ${this.stack} yet; run this again`);
     const run = { stack: this.stack, startedAt: new Date().toISOString(), formerStateTime: "" };
-    // The run has left no state yet, so none counts as older, least of all the one that it began with.
+    // The run has left no state yet, so none counts as older, least of all the one that it began
+    // with.
     const claim = { ...nextRecord(run, state, host), stateTime: "" };
     const record = await writeRecord(session, access, host.record, claim);
     this.records.set(keyOf(access), Promise.resolve(record));

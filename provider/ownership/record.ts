@@ -1,11 +1,17 @@
-/** The record on each host of the stack that owns it, and of that stack's last run. This is a stored format. */
+/**
+ * The record on each host of the stack that owns it, and of that stack's last run. This is a stored
+ * format.
+ */
 import { z } from "zod";
 import type { HostAccess } from "../access";
 import type { Reader, Session } from "../kind";
 import { shellScripts } from "../shell-file";
 
 const recordSchema = z.object({
-  /** The `identityOf` the owner's state. Croft 0.5.0 wrote none, and no stack, folder or `stateTime`. */
+  /**
+   * The `identityOf` the owner's state. Croft 0.5.0 wrote none, and no stack, folder or
+   * `stateTime`.
+   */
   identity: z.string().optional(),
   stack: z.string().optional(),
   /** The project's, on the workstation. */
@@ -15,12 +21,16 @@ const recordSchema = z.object({
   /** The `time` of the state that the run has left. @default `startedAt` */
   stateTime: z.string().optional(),
   releases: z.array(z.string()),
-  /** The `stateTime` of the last run that somebody has overridden with a state that did not know it. */
+  /**
+   * The `stateTime` of the last run that somebody has overridden with a state that did not know it.
+   */
   overridden: z.string().optional(),
 });
 export type RunRecord = z.infer<typeof recordSchema>;
 
-/** Every version of Croft writes this file right after it has checked a host, and removes it last. */
+/**
+ * Every version of Croft writes this file right after it has checked a host, and removes it last.
+ */
 export const setUpMark = "/etc/needrestart/conf.d/50-croft.conf";
 
 /** Constants of record.sh, for every script that includes it. */

@@ -16,8 +16,8 @@ export function answerOf(files: ReadonlyMap<string, Buffer>, index: number): Ans
 }
 
 /**
- * Parses facts as the shell functions write them: "NAME BYTES", the value, a newline. Each value is decoded by itself, since
- * a byte that is not valid UTF-8 takes more room once it is decoded.
+ * Parses facts as the shell functions write them: "NAME BYTES", the value, a newline. Each value is
+ * decoded by itself, since a byte that is not valid UTF-8 takes more room once it is decoded.
  */
 export function parseFacts(bytes: Buffer): Record<string, string> {
   const facts: Record<string, string> = {};
@@ -36,7 +36,10 @@ export function parseFacts(bytes: Buffer): Record<string, string> {
   return facts;
 }
 
-/** CPU seconds that a batch has cost its host: the sum of what the shell's `times` printed, as "0m1.25s". */
+/**
+ * CPU seconds that a batch has cost its host: the sum of what the shell's `times` printed, as
+ * "0m1.25s".
+ */
 export function cpuSecondsOf(files: ReadonlyMap<string, Buffer>): number {
   const times = [...String(files.get("times") ?? "").matchAll(/(\d+)m([\d.]+)s/g)];
   return times.reduce(

@@ -12,16 +12,17 @@ export interface RemoteCommand {
 export const NOTHING_TO_FOLLOW = 76;
 
 /**
- * The newline terminates any unfinished line that a start-up file has printed, since the parser expects its markers on
- * lines of their own.
+ * The newline terminates any unfinished line that a start-up file has printed, since the parser
+ * expects its markers on lines of their own.
  */
 const BEGIN = ["export LC_ALL=C", "echo"];
 
 /**
- * Runs a script as a child of the connection. Stdin has one line "SCRIPT-BYTES DATA-BYTES", the script, its data, and
- * later one-word messages. "done" says that the answer has arrived. On "cancel", and if the channel closes without a
- * message (connection lost, workstation killed), the process group that `timeout` created is killed: work must not
- * continue unnoticed while the next run changes the host.
+ * Runs a script as a child of the connection. Stdin has one line "SCRIPT-BYTES DATA-BYTES", the
+ * script, its data, and later one-word messages. "done" says that the answer has arrived. On
+ * "cancel", and if the channel closes without a message (connection lost, workstation killed), the
+ * process group that `timeout` created is killed: work must not continue unnoticed while the next
+ * run changes the host.
  */
 const ATTACHED = [
   ...BEGIN,
@@ -32,8 +33,8 @@ const ATTACHED = [
 ].join("\n");
 
 /**
- * Runs a script that changes the host, as a transient unit if systemd is the first process. `$1` is its timeout in
- * seconds; the first line of stdin is "ID new" or "ID again". @see sd_booted(3)
+ * Runs a script that changes the host, as a transient unit if systemd is the first process. `$1` is
+ * its timeout in seconds; the first line of stdin is "ID new" or "ID again". @see sd_booted(3)
  */
 const CHANGE = [
   ...BEGIN,
@@ -44,8 +45,9 @@ const CHANGE = [
 ].join("\n");
 
 /**
- * The command that runs a text from the beginning of stdin. The user's login shell reads it, perhaps fish or tcsh. All of
- * them take text in single quotes literally if it has no single quote, backslash, exclamation mark or newline.
+ * The command that runs a text from the beginning of stdin. The user's login shell reads it,
+ * perhaps fish or tcsh. All of them take text in single quotes literally if it has no single quote,
+ * backslash, exclamation mark or newline.
  */
 function shell(text: string): string {
   return `sh -c 'eval "$(head -c ${Buffer.byteLength(text)})"'`;
@@ -69,8 +71,8 @@ export interface Work {
 
 /**
  * A script that changes the host.
- * @param turn "again" after a lost connection: follows work that is running, and starts work that never arrived or that
- * a reboot has ended, since every change can be started again from any point
+ * @param turn "again" after a lost connection: follows work that is running, and starts work that
+ * never arrived or that a reboot has ended, since every change can be started again from any point
  */
 export function changeCommand(work: Work, turn: "new" | "again"): RemoteCommand {
   const { id, script, data, timeoutSeconds } = work;
@@ -80,10 +82,16 @@ export function changeCommand(work: Work, turn: "new" | "again"): RemoteCommand 
   };
 }
 
-/** What a `streamCommand` prints before it reads its script. Earlier output is from the login shell's start-up files. */
+/**
+ * What a `streamCommand` prints before it reads its script. Earlier output is from the login
+ * shell's start-up files.
+ */
 export const STREAM_BEGINS = "@croft-stream@";
 
-/** A script that has the channel's streams to itself. A terminal must neither echo nor edit the script's text. */
+/**
+ * A script that has the channel's streams to itself. A terminal must neither echo nor edit the
+ * script's text.
+ */
 export function streamCommand(script: string): RemoteCommand {
   const input = Buffer.from(script);
   const steps = [

@@ -10,10 +10,16 @@ import { APPROVAL_SECONDS, Login } from "./login";
 
 const TOO_MANY_KEYS = /Too many authentication failures/;
 const CONNECT_MILLISECONDS = 10_000;
-/** The connection is closed after three unanswered keepalives: a host that was switched off is noticed within 20 seconds. */
+/**
+ * The connection is closed after three unanswered keepalives: a host that was switched off is
+ * noticed within 20 seconds.
+ */
 const KEEPALIVE = { keepaliveInterval: 5_000, keepaliveCountMax: 3 };
 
-/** Failures of a machine that is still starting. Worth another try if something is to be changed on it. */
+/**
+ * Failures of a machine that is still starting. Worth another try if something is to be changed on
+ * it.
+ */
 const STARTING =
   /ECONNREFUSED|ECONNRESET|EHOSTUNREACH|ENETUNREACH|before handshake|lost before|from there: (Connection refused|No route)/;
 
@@ -23,8 +29,8 @@ export function isStarting(error: unknown): boolean {
 }
 
 /**
- * Whether a host that answered before has merely stopped answering: another try may reach it. Not if another host key
- * answers.
+ * Whether a host that answered before has merely stopped answering: another try may reach it. Not
+ * if another host key answers.
  */
 export function isAway(error: unknown): boolean {
   return (
@@ -34,7 +40,8 @@ export function isAway(error: unknown): boolean {
 
 /**
  * Opens one connection to a host that proves that it holds the pinned key.
- * @param through connection to its jump host, if it has one; the jump host can neither read nor change what it forwards
+ * @param through connection to its jump host, if it has one; the jump host can neither read nor
+ * change what it forwards
  * @throws UnreachableError naming address, step and reason.
  */
 export async function openConnection(

@@ -23,7 +23,9 @@ export interface Credentials {
 
 type KeySources = Pick<SshConfig, "identityFiles" | "identitiesOnly" | "agent">;
 
-/** The user's keys: CROFT_SSH_KEY alone, or else Croft's own key and those that `ssh` would offer. */
+/**
+ * The user's keys: CROFT_SSH_KEY alone, or else Croft's own key and those that `ssh` would offer.
+ */
 export class Keyring {
   private readonly hosts = new Map<string, Promise<Credentials>>();
   private readonly agents = new Map<string, Promise<Identity[] | Error>>();
@@ -95,7 +97,9 @@ export class Keyring {
   }
 }
 
-/** The public halves of all keys that are offered to any of these hosts. @throws CredentialsError */
+/**
+ * The public halves of all keys that are offered to any of these hosts. @throws CredentialsError
+ */
 export async function publicKeysFor(
   hosts: readonly HostAccess[],
   env: NodeJS.ProcessEnv,

@@ -11,7 +11,10 @@ export interface Failure {
   readonly reason: string;
 }
 
-/** Whether a machine does not respond at all. One that is starting or shutting down refuses connections, or closes them. */
+/**
+ * Whether a machine does not respond at all. One that is starting or shutting down refuses
+ * connections, or closes them.
+ */
 export function isSilent({ step, reason }: Failure): boolean {
   return step.startsWith("connecting") && !/refused|ECONNRESET|handshake|lost before/i.test(reason);
 }
@@ -101,7 +104,10 @@ export function describeFailure({ access, step, reason }: Failure): string {
 export const rootAdvice = (host: string, stack = "STACK") =>
   `most systems lock root, so write your own account as hosts.${host}.user, and run \`${command("init", stack)}\` to prepare it`;
 
-/** One resource reports which hosts are unreachable and fails the run. Others on these hosts would only repeat the error. */
+/**
+ * One resource reports which hosts are unreachable and fails the run. Others on these hosts would
+ * only repeat the error.
+ */
 export const unlessReported =
   <T>(instead: T) =>
   (error: unknown): T => {

@@ -14,7 +14,10 @@ export interface Exchange {
 export interface Reply {
   /** Files that the script left, by name; undefined if it ended before it could send them. */
   readonly files: Map<string, Buffer> | undefined;
-  /** The last part of the channel's own stderr; if the host ran something other than our command, the output of that. */
+  /**
+   * The last part of the channel's own stderr; if the host ran something other than our command,
+   * the output of that.
+   */
   readonly stderr: string;
   /** Why there are no files. */
   readonly ended?: Ending;

@@ -2,9 +2,9 @@
 type Stage = "lines" | "table" | "bytes" | "end";
 
 /**
- * Parses a host's answer as it arrives: `@progress TEXT` lines while a script runs, then `@files`, a table "SIZE NAME" up
- * to the line "SIZE total", and the bytes of all files in that order. Other lines before the table (a login shell's
- * greeting) are ignored.
+ * Parses a host's answer as it arrives: `@progress TEXT` lines while a script runs, then `@files`,
+ * a table "SIZE NAME" up to the line "SIZE total", and the bytes of all files in that order. Other
+ * lines before the table (a login shell's greeting) are ignored.
  */
 export class FrameReader {
   private stage: Stage = "lines";
@@ -12,7 +12,10 @@ export class FrameReader {
   private readonly chunks: Buffer[] = [];
   private missing = 0;
   private readonly table: { name: string; size: number }[] = [];
-  /** The last line that was ignored: all that a forced command or an account without a shell may print. */
+  /**
+   * The last line that was ignored: all that a forced command or an account without a shell may
+   * print.
+   */
   lastIgnoredLine = "";
 
   constructor(private readonly onProgress: (text: string) => void) {}

@@ -8,7 +8,10 @@ import { run, type RunContext } from "./run";
 interface SessionContext extends RunContext {
   readonly progress: Session["progress"];
   readonly waitForHost: boolean;
-  /** Throws for a host that this session must neither read nor change. @default absent: it may use any */
+  /**
+   * Throws for a host that this session must neither read nor change.
+   * @default absent: it may use any
+   */
   readonly admit?: (reader: Reader, access: HostAccess) => Promise<void>;
 }
 

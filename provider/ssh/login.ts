@@ -2,13 +2,22 @@ import { type AnyAuthMethod, type IdentityCallback, OpenSSHAgent, type ParsedKey
 import type { Credentials } from "./credentials";
 import type { Identity } from "./identity";
 
-/** sshd's default LoginGraceTime. An agent asks for its approvals one after another, so it covers several hosts. */
+/**
+ * sshd's default LoginGraceTime. An agent asks for its approvals one after another, so it covers
+ * several hosts.
+ */
 export const APPROVAL_SECONDS = 120;
 
-/** The key that worked last time. It is offered first, because sshd 9.8 and later block a client after several failed logins. */
+/**
+ * The key that worked last time. It is offered first, because sshd 9.8 and later block a client
+ * after several failed logins.
+ */
 const accepted = new WeakMap<Credentials, Identity>();
 
-/** Offers keys one by one, over as many connections as that takes: sshd disconnects after six (MaxAuthTries). */
+/**
+ * Offers keys one by one, over as many connections as that takes: sshd disconnects after six
+ * (MaxAuthTries).
+ */
 export class Login {
   private readonly untried: Identity[];
   private current: Identity | undefined;
@@ -23,7 +32,10 @@ export class Login {
     return this.current !== undefined && this.untried.length > 0;
   }
 
-  /** ssh2's `authHandler` for one connection. @param onSigning called when the agent may ask its user for an approval */
+  /**
+   * ssh2's `authHandler` for one connection.
+   * @param onSigning called when the agent may ask its user for an approval
+   */
   handler(
     username: string,
     onSigning: () => void,

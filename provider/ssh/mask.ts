@@ -1,11 +1,17 @@
 const MASK = "[masked]";
 /** Shorter pieces would mask ordinary words of the message. */
 const SHORTEST = 8;
-/** Keys, tokens and hashes: long words of a base64 or hex alphabet, whatever their variable is called. */
+/**
+ * Keys, tokens and hashes: long words of a base64 or hex alphabet, whatever their variable is
+ * called.
+ */
 const OPAQUE = /^[A-Za-z0-9+/=_-]{32,}$/;
 const SECRET_NAME = /secret|token|password|passphrase|key/;
 
-/** What must not appear in an error: the lines of stdin, variables named as secrets, values that look like keys. */
+/**
+ * What must not appear in an error: the lines of stdin, variables named as secrets, values that
+ * look like keys.
+ */
 export function secretPieces(
   vars: Readonly<Record<string, string>> = {},
   stdin: string | Buffer = "",

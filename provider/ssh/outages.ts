@@ -19,9 +19,9 @@ export interface HomeHosts {
 }
 
 /**
- * Combines the failures of a run into one error that names every unreachable host. The first resource that fails waits
- * until no connection is being opened and reports all of them; later ones on the same hosts only refer to it. Missing
- * credentials are reported once as well.
+ * Combines the failures of a run into one error that names every unreachable host. The first
+ * resource that fails waits until no connection is being opened and reports all of them; later ones
+ * on the same hosts only refer to it. Missing credentials are reported once as well.
  */
 export class Outages {
   private readonly reported = new Set<string>();
@@ -32,7 +32,8 @@ export class Outages {
   constructor(private readonly pool: Pool) {}
 
   /**
-   * The error to show instead of this one; errors that are not about reaching hosts stay as they are.
+   * The error to show instead of this one; errors that are not about reaching hosts stay as they
+   * are.
    * @param homeHosts called if a host does not respond at all
    */
   async explain(error: unknown, homeHosts?: () => Promise<HomeHosts>): Promise<unknown> {

@@ -10,27 +10,43 @@ import { type Failure, OfflineError, UnreachableError } from "./errors";
 import { exchange, type Exchange, type Reply } from "./exchange";
 import { Slots } from "./slots";
 
-/** OpenSSH allows 10 sessions per connection by default (MaxSessions). Two are spare: an ended session may still count. */
+/**
+ * OpenSSH allows 10 sessions per connection by default (MaxSessions). Two are spare: an ended
+ * session may still count.
+ */
 const CHANNELS = 8;
-/** How long a request waits for a session that the server refuses although no other request of ours is running there. */
+/**
+ * How long a request waits for a session that the server refuses although no other request of ours
+ * is running there.
+ */
 const SESSION_MILLISECONDS = 5_000;
-/** Concurrent handshakes: they share one thread, and hundreds at once would exceed each other's timeout. */
+/**
+ * Concurrent handshakes: they share one thread, and hundreds at once would exceed each other's
+ * timeout.
+ */
 const HANDSHAKES = 32;
 /** How long a change waits for a host that is still starting. */
 const TIMEOUT_MILLISECONDS = 15_000;
-/** How long a change waits for a host that was connected before, since work continues there. Less than SILENT_SECONDS. */
+/**
+ * How long a change waits for a host that was connected before, since work continues there. Less
+ * than SILENT_SECONDS.
+ */
 const RETURN_MILLISECONDS = 90_000;
 /** How many connections are tried if each turns out to be dead before it takes the request. */
 const ATTEMPTS = 3;
 /** How long cancelled requests may take to notify their hosts. */
 const CANCEL_MILLISECONDS = 2_500;
-/** For this long, a change does not retry an unreachable host: resources of one host fail together. */
+/**
+ * For this long, a change does not retry an unreachable host: resources of one host fail together.
+ */
 const RETRY_AFTER_MILLISECONDS = 5_000;
 
 export interface PoolRequest extends Omit<Exchange, "user"> {
   /** Number of scripts in the request, for the trace. */
   readonly scripts: number;
-  /** True for changes: wait for a host that is still starting, and reconnect after earlier failures. */
+  /**
+   * True for changes: wait for a host that is still starting, and reconnect after earlier failures.
+   */
   readonly waitForHost: boolean;
 }
 
@@ -103,8 +119,9 @@ export class Pool {
   }
 
   /**
-   * One exchange. An sshd that allows fewer sessions per connection than we use refuses the channel before anything has
-   * run. Then we wait for one of our sessions to end, and use fewer from then on.
+   * One exchange. An sshd that allows fewer sessions per connection than we use refuses the channel
+   * before anything has run. Then we wait for one of our sessions to end, and use fewer from then
+   * on.
    */
   private async converse(
     connection: Connection,
@@ -119,7 +136,8 @@ export class Pool {
         if (connection.slots.held > connection.refused + 1)
           deadline = Date.now() + SESSION_MILLISECONDS;
         if (!isChannelRefusal(error) || Date.now() > deadline) throw error;
-        // The first refusal may be due to a session of ours that has ended but is not cleaned up yet.
+        // The first refusal may be due to a session of ours that has ended but is not cleaned up
+        // yet.
         if (refusals === 2) connection.slots.shrink();
         connection.refused += 1;
         await sleep(50);
@@ -159,7 +177,9 @@ export class Pool {
     return connection.client;
   }
 
-  /** Resolves when no connection is being opened, so that one error can name all hosts that failed. */
+  /**
+   * Resolves when no connection is being opened, so that one error can name all hosts that failed.
+   */
   async settled(): Promise<void> {
     while (this.connecting.size > 0) {
       await Promise.allSettled(this.connecting);

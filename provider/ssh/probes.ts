@@ -9,7 +9,10 @@ import { timedOut, unusable } from "./errors";
 import type { Pool } from "./pool";
 import { renderProbes } from "./script";
 
-/** Long enough for the engine to send the reads that it starts together, and short compared with a round trip. */
+/**
+ * Long enough for the engine to send the reads that it starts together, and short compared with a
+ * round trip.
+ */
 const QUIET_MILLISECONDS = 25;
 /** With many hosts the engine sends reads for seconds; the first ones can run meanwhile. */
 const WINDOW_MILLISECONDS = 500;
@@ -22,9 +25,9 @@ interface Batch {
 }
 
 /**
- * Collects the probes of one host that are requested almost together, and sends them as one script. Reads are collected
- * as long as the engine keeps sending any, since those of other hosts may be followed by more for this one. Changes are
- * not held up by that.
+ * Collects the probes of one host that are requested almost together, and sends them as one script.
+ * Reads are collected as long as the engine keeps sending any, since those of other hosts may be
+ * followed by more for this one. Changes are not held up by that.
  */
 export class Probes {
   private readonly open = new Map<string, Batch>();
@@ -32,7 +35,10 @@ export class Probes {
 
   constructor(private readonly pool: Pool) {}
 
-  /** @throws CredentialsError, OfflineError; UnreachableError, also if the host did not finish the probe */
+  /**
+   * @throws CredentialsError, OfflineError; UnreachableError, also if the host did not finish the
+   * probe
+   */
   async ask(access: HostAccess, script: Script, waitForHost: boolean): Promise<Answer> {
     const host = JSON.stringify([
       access.address,

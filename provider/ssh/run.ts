@@ -23,9 +23,11 @@ export interface RunContext {
 }
 
 /**
- * Runs a script that changes a host and waits for its end, even if the connection is lost: if the host runs the script as
- * a unit, the unit is followed again, and the result is what the host has recorded.
- * @throws UnreachableError if it did not start; RemoteError if it failed, timed out or was cancelled
+ * Runs a script that changes a host and waits for its end, even if the connection is lost: if the
+ * host runs the script as a unit, the unit is followed again, and the result is what the host has
+ * recorded.
+ * @throws UnreachableError if it did not start; RemoteError if it failed, timed out or was
+ * cancelled
  */
 export async function run(
   pool: Pool,
@@ -95,7 +97,10 @@ async function follow(
   }
 }
 
-/** The result, or undefined some time after an abort: a host that is still reachable has answered by then. */
+/**
+ * The result, or undefined some time after an abort: a host that is still reachable has answered by
+ * then.
+ */
 function unlessAborted<T>(result: Promise<T>, signal: AbortSignal): Promise<T | undefined> {
   return new Promise((resolve, reject) => {
     const stop = () => setTimeout(() => resolve(undefined), CANCEL_MILLISECONDS).unref();

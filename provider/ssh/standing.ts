@@ -3,12 +3,15 @@ import { isSilent, UnreachableError } from "./errors";
 import { Pool } from "./pool";
 
 /**
- * How a machine responds on its SSH port. "busy": its kernel responds but nobody can log in, because it is starting or
- * shutting down.
+ * How a machine responds on its SSH port. "busy": its kernel responds but nobody can log in,
+ * because it is starting or shutting down.
  */
 export type Standing = "up" | "busy" | "silent";
 
-/** Checks once, over a new connection. @throws Error if another machine answers, or accepts none of our keys */
+/**
+ * Checks once, over a new connection.
+ * @throws Error if another machine answers, or accepts none of our keys
+ */
 export async function standingOf(access: HostAccess): Promise<Standing> {
   const pool = new Pool();
   try {

@@ -1,4 +1,7 @@
-/** Not proved here: that upstream publishes these. `croft lock` fails for a file that it lacks, and records each image's architectures. */
+/**
+ * Not proved here: that upstream publishes these. `croft lock` fails for a file that it lacks, and
+ * records each image's architectures.
+ */
 import { expect, test } from "vitest";
 import { lockFaults } from "../../components/site/prerequisites";
 import { everyArtifact } from "../support/artifacts";

@@ -1,4 +1,7 @@
-/** Published Helm charts come into the project, from a server that these tests start. Not proved here: TLS and public registries. */
+/**
+ * Published Helm charts come into the project, from a server that these tests start. Not proved
+ * here: TLS and public registries.
+ */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";

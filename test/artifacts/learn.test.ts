@@ -51,7 +51,8 @@ describe("learning hashes", () => {
   });
 });
 
-// Broken by: learning only the pinned versions, so that hashes of other Kubernetes versions could never be locked.
+// Broken by: learning only the pinned versions, so that hashes of other Kubernetes versions could
+// never be locked.
 test("what the stacks' inventories state is wanted besides the pinned versions, each row once", () => {
   const project = mkdtempSync(join(tmpdir(), "croft-stated-"));
   const write = (name: string, text: string) => writeFileSync(join(project, name), text);
@@ -88,7 +89,8 @@ test("a site without storage uses neither Ceph's image nor cephadm", () => {
   expect(unused({ storage: { version: "20.2.4" } })).toEqual([]);
 });
 
-// Broken by: looking only at a row's name, so that a mirror without arm64 or without the default version fails `lock`.
+// Broken by: looking only at a row's name, so that a mirror without arm64 or without the default
+// version fails `lock`.
 test("a site needs only the versions that it states, for the architectures of its hosts", () => {
   const containerdOf = (hosts: object) =>
     neededRows({
@@ -113,7 +115,8 @@ test("a fault in a stack's YAML is reported with the inventory's path", () => {
   expect(() => statedByStacks(project)).toThrow("home.yaml:1:8: a second `name: value` begins");
 });
 
-// Broken by: one set of tags for all versions of Kubernetes. kubeadm's images would then be pulled without a locked digest.
+// Broken by: one set of tags for all versions of Kubernetes. kubeadm's images would then be pulled
+// without a locked digest.
 test("etcd, CoreDNS and pause have the tags that kubeadm of the stated minor version names", () => {
   const kubernetes = {
     version: "v1.35.3",

@@ -1,6 +1,7 @@
 /**
- * `croft lock` and `croft check` against a real registry with token authentication. Not proved here: TLS, and the public
- * registries. That nodes pull with the login is shown in test/lab/applications/container-fields.test.ts.
+ * `croft lock` and `croft check` against a real registry with token authentication. Not proved
+ * here: TLS, and the public registries. That nodes pull with the login is shown in
+ * test/lab/applications/container-fields.test.ts.
  */
 import { execFile } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -55,7 +55,8 @@ test.each([
   expect(offers(name, current, published)).toBe(expected),
 );
 
-// Broken by: taking any number for the application's version, so that `update` would follow "alpine3.22" to a new major one.
+// Broken by: taking any number for the application's version, so that `update` would follow
+// "alpine3.22" to a new major one.
 test("a tag without the application's version is recognised", () =>
   expect(
     ["latest", "stable-alpine", "alpine3.22", "php8.3-apache", "sha-1a2b3c4"].filter(hasVersion),

@@ -55,7 +55,9 @@ test.each([
 
 const image = { repository: "registry.example/app", tag: "1" };
 
-/** Locks an image of both architectures. @param sites the architectures of each site that runs it */
+/**
+ * Locks an image of both architectures. @param sites the architectures of each site that runs it
+ */
 async function lock(known: readonly LockRow[], ...sites: Architecture[][]) {
   const stored = new Map<string, object>();
   const store = (value: object) => {

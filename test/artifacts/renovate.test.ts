@@ -1,6 +1,7 @@
 /**
- * stacks/renovate.json with the real Renovate, Debian's docker-registry and a simulated Helm repository. That a pull request can be
- * applied is shown in test/lab/upgrades/renovate.test.ts. Not proved here: a forge, and Renovate's own call of `croft lock`.
+ * stacks/renovate.json with the real Renovate, Debian's docker-registry and a simulated Helm
+ * repository. That a pull request can be applied is shown in test/lab/upgrades/renovate.test.ts.
+ * Not proved here: a forge, and Renovate's own call of `croft lock`.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";

@@ -1,4 +1,7 @@
-/** Paging as the OCI distribution specification describes it in "Listing Tags". test/commands/outdated has a real registry. */
+/**
+ * Paging as the OCI distribution specification describes it in "Listing Tags".
+ * test/commands/outdated has a real registry.
+ */
 import { expect, test } from "vitest";
 import { Registries } from "../../artifacts/registry";
 import { serve } from "../support/versions-project";

@@ -1,4 +1,6 @@
-/** The built CLI, a real SSH server, and an SSH agent that accepts the connection and never answers. */
+/**
+ * The built CLI, a real SSH server, and an SSH agent that accepts the connection and never answers.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, writeFileSync } from "node:fs";

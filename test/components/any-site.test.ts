@@ -66,7 +66,9 @@ const peers = maybe(
   fc.record({ mesh: fc.constant("10.66.0.100"), behind: maybe(fc.constantFrom(...ROUTERS)) }),
 ).map((peer) => (peer === undefined ? {} : { peers: { laptop: peer } }));
 
-/** A site, and the same one with its hosts in another order; undefined if the inventory refuses it. */
+/**
+ * A site, and the same one with its hosts in another order; undefined if the inventory refuses it.
+ */
 const sites = fc
   .record({ hosts, mesh, peers, releases: fc.boolean() })
   .map(({ hosts: [inOrder, shuffled], mesh, peers, releases }) => {
@@ -95,7 +97,8 @@ beforeAll(async () => {
   kinds = await loadKinds();
 });
 
-// Broken by: leaving hosts in the order they are written, or making all control planes wait for the cluster only.
+// Broken by: leaving hosts in the order they are written, or making all control planes wait for the
+// cluster only.
 test("the graph has no cycles, ignores the order of hosts, and no kind refuses a resource", async () => {
   await fc.assert(
     fc.asyncProperty(sites, async ({ site, again }) => {

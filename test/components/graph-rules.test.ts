@@ -1,6 +1,6 @@
 /**
- * Rules that hold for the graph of any site. They check the declared edges; that the engine obeys them is its own
- * business.
+ * Rules that hold for the graph of any site. They check the declared edges; that the engine obeys
+ * them is its own business.
  */
 import { expect, test } from "vitest";
 import { everyArtifact } from "../support/artifacts";
@@ -27,8 +27,9 @@ test("no two balancers are changed at once", async () => {
   expect(unordered(resources, balancers)).toEqual([]);
 });
 
-// Broken by: a Kubernetes provider that depends on nothing. The original plugin looks for its cluster when it is
-// configured, and treats one that does not exist yet as unreachable for the rest of the run.
+// Broken by: a Kubernetes provider that depends on nothing. The original plugin looks for its
+// cluster when it is configured, and treats one that does not exist yet as unreachable for the rest
+// of the run.
 test("the Kubernetes provider waits for all nodes of the cluster", async () => {
   const { resources } = await graph();
   const before = ancestors(resources).get("pulumi:providers:kubernetes kubernetes");

@@ -1,6 +1,6 @@
 /**
- * What a change of the inventory does to the graph: exactly which resources are added, removed and changed. What the
- * engine and the hosts then do is tested elsewhere.
+ * What a change of the inventory does to the graph: exactly which resources are added, removed and
+ * changed. What the engine and the hosts then do is tested elsewhere.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test, vi } from "vitest";
@@ -17,7 +17,10 @@ async function changeOf(stack: string, change: (document: Document) => void) {
   return difference(await graphOf(stackDocument(stack)), await graphOf(after));
 }
 
-/** Without inputs that only say how hosts are reached, since many resources hold the accesses of all members. */
+/**
+ * Without inputs that only say how hosts are reached, since many resources hold the accesses of all
+ * members.
+ */
 function loud(changed: Record<string, string[]>): Record<string, string[]> {
   const silent =
     /^(access|members|peers|nodes|candidates|controlPlanes|fencing|volumeHosts|workers|upgrade)$|^hosts\[\d+\]/;
@@ -42,7 +45,8 @@ function faultsOf(stack: string, change: (document: Document) => void): string[]
 
 const named = (name: string) => new RegExp(`(^|[ .-])${name}($|[.-])`);
 
-// Broken by: naming anything after an address or a list position, so that a renamed host keeps old resources.
+// Broken by: naming anything after an address or a list position, so that a renamed host keeps old
+// resources.
 test("renaming a host removes and adds exactly the resources that bear its name", async () => {
   const { added, removed, changed } = await changeOf("lab", ({ hosts }) => {
     hosts["cellar"] = hosts["node2"]!;
@@ -73,7 +77,8 @@ test("one more disk adds one OSD", async () => {
     added: ["croft:storage:CephOsd storage-node2.croft-node2-disk1"],
     removed: [],
   });
-  // Each OSD's share of the memory would shrink too, but the mocked host has so little that both get the minimum.
+  // Each OSD's share of the memory would shrink too, but the mocked host has so little that both
+  // get the minimum.
   expect(loud(changed)).toEqual({
     "croft:host:Machine node2": ["disks"],
     "croft:storage:CephCluster storage": ["disks"],
@@ -97,7 +102,8 @@ test("two hosts that swap their local addresses keep their resources; only endpo
     [first["address"], two["address"]] = [two["address"], first["address"]];
   });
   expect([added, removed]).toEqual([[], []]);
-  // Their host keys stay with their names, so a swap in the inventory alone is refused at the first connection.
+  // Their host keys stay with their names, so a swap in the inventory alone is refused at the first
+  // connection.
   expect(loud(changed)).toEqual(
     Object.fromEntries(
       [
@@ -131,7 +137,8 @@ test("moving a storage host to the control plane is refused, since too few stora
   ]);
 });
 
-// Broken by: refusing an even number of control planes, so that a dead one of three could not be removed.
+// Broken by: refusing an even number of control planes, so that a dead one of three could not be
+// removed.
 test("one of three control planes can be removed; a warning says that two survive no failure", async () => {
   const warn = vi.spyOn(pulumi.log, "warn").mockResolvedValue();
   const { removed } = await changeOf("trio", (document) => {
@@ -145,7 +152,8 @@ test("one of three control planes can be removed; a warning says that two surviv
   warn.mockRestore();
 });
 
-// The provider refuses this on the host: the new role would be created before the old one is removed.
+// The provider refuses this on the host: the new role would be created before the old one is
+// removed.
 test("turning two workers into control planes replaces their membership in the cluster", async () => {
   const { added, removed } = await changeOf("pi", ({ hosts }) => {
     for (const name of ["pi2", "pi3"]) hosts[name]!["class"] = "controller";
@@ -174,7 +182,8 @@ test("declaring a host offline changes only the access to it and the replicas of
   expect(edges["croft:releases:ReleaseObjects releases-visits"]).toEqual([`+ ${added[0]}`]);
 });
 
-// Broken by: shutting it down in a row that no preview shows, or letting Ceph copy its data meanwhile.
+// Broken by: shutting it down in a row that no preview shows, or letting Ceph copy its data
+// meanwhile.
 test("declaring a host stopped switches its machine, and keeps its data where they are", async () => {
   const { added, removed, changed, edges } = await changeOf("lab", ({ hosts }) => {
     hosts["node3"]!["state"] = "stopped";

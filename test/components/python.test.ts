@@ -1,4 +1,7 @@
-/** Runs the unit tests of the Python packages, which are in the folder `python` of their layer's tests. */
+/**
+ * Runs the unit tests of the Python packages, which are in the folder `python` of their layer's
+ * tests.
+ */
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { resolve } from "node:path";

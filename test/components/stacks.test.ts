@@ -1,6 +1,7 @@
 /**
- * The graphs of the project's own inventories do not depend on the order of hosts, and one more host changes only what
- * has to know it. This covers hosts, mesh and balancers; the layers above have their own files.
+ * The graphs of the project's own inventories do not depend on the order of hosts, and one more
+ * host changes only what has to know it. This covers hosts, mesh and balancers; the layers above
+ * have their own files.
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -28,7 +29,8 @@ test.each(inventories)("the graph of %s has no cycles", async (name) => {
   expect(ancestors(resources).size).toBe(resources.length);
 });
 
-// Broken by: an optional input. The provider refuses a resource that lacks one, and the mocks do not.
+// Broken by: an optional input. The provider refuses a resource that lacks one, and the mocks do
+// not.
 test.each(inventories)("each resource of %s has exactly the inputs of its kind", async (name) => {
   const kinds = await loadKinds();
   for (const { type, inputs } of await graphOf(stackDocument(name))) {
@@ -51,7 +53,8 @@ test.each([
   expect(found.secretOutputs).toContain("kubeconfig");
 });
 
-// Broken by: naming anything after its position, or leaving hosts in the order in which they are written.
+// Broken by: naming anything after its position, or leaving hosts in the order in which they are
+// written.
 test("the order of an inventory's hosts changes nothing", async () => {
   const document = stackDocument("lab");
   const expected = canonical(await graphOf(document));
@@ -67,7 +70,8 @@ test("the order of an inventory's hosts changes nothing", async () => {
   );
 });
 
-// Broken by: keeping all peers or all servers in one resource, which would change as a whole on every host.
+// Broken by: keeping all peers or all servers in one resource, which would change as a whole on
+// every host.
 test("one more worker adds its own resources and changes only those that name it", async () => {
   const others = ["gate", "node1", "node2", "node3"];
   const found = difference(
@@ -125,8 +129,8 @@ test("one more worker adds its own resources and changes only those that name it
   });
 });
 
-// Broken by: one more resource for each of its files, packages or peers. The largest benchmarked site has 200 such
-// hosts.
+// Broken by: one more resource for each of its files, packages or peers. The largest benchmarked
+// site has 200 such hosts.
 test("one more host without a role adds thirteen resources", async () => {
   const before = stackDocument("small");
   const after = stackDocument("small");

@@ -1,6 +1,6 @@
 /**
- * Unusual sites that somebody may declare: each is accepted, its graph has no cycles, and the kinds accept all its
- * resources. What the machines do with them is not tested here.
+ * Unusual sites that somebody may declare: each is accepted, its graph has no cycles, and the kinds
+ * accept all its resources. What the machines do with them is not tested here.
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import type { Role, Site } from "../../inventory/site";

@@ -1,4 +1,7 @@
-/** Starting the tests' program takes seconds, and an interruption loses the results of the batches that are running. */
+/**
+ * Starting the tests' program takes seconds, and an interruption loses the results of the batches
+ * that are running.
+ */
 const batchSize = 8;
 
 /** Most tests wait for the cluster most of the time. */

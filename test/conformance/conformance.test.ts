@@ -13,7 +13,8 @@ const spec = (name: string, State: string, Message?: string): SpecReport => ({
   ...(Message !== undefined && { Failure: { Message } }),
 });
 
-// Broken by: counting what did not fail as passed, or an interruption as a failure, which the next run would not repeat.
+// Broken by: counting what did not fail as passed, or an interruption as a failure, which the next
+// run would not repeat.
 test("only a test that has ended by itself has a result, and one that skips itself has not passed", () => {
   const results = resultsOf([
     spec("run", "passed"),
@@ -53,7 +54,8 @@ test("each test runs once, and a serial one has the cluster for itself", async (
   expect(beside).toEqual(new Set(names.filter((name) => !name.includes("[Serial]"))));
 });
 
-// Broken by: Promise.all, after which the site would be removed under the other batches, and their tests recorded as failed.
+// Broken by: Promise.all, after which the site would be removed under the other batches, and their
+// tests recorded as failed.
 test("after an error, the running batches end and no further one begins", async () => {
   let [begun, ended] = [0, 0];
   const run = runInBatches(names, async () => {

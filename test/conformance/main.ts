@@ -18,7 +18,10 @@ const resultsFile = join(suiteFolder, "conformance.json");
 const log = join(suiteFolder, "conformance.log");
 let isInterrupted = false;
 
-/** `npm run test:conformance`, which CONTRIBUTING.md describes. @returns whether all selected tests have passed */
+/**
+ * `npm run test:conformance`, which CONTRIBUTING.md describes.
+ * @returns whether all selected tests have passed
+ */
 async function main(args: string[]): Promise<boolean> {
   const { values, positionals: words } = parseArgs({ args, options, allowPositionals: true });
   const progress = stderrProgress();

@@ -30,8 +30,8 @@ export interface SpecReport {
 }
 
 /**
- * The tests that have ended by themselves. Ginkgo also lists those that were not selected, as skipped without a reason. A test
- * that skips itself has not passed.
+ * The tests that have ended by themselves. Ginkgo also lists those that were not selected, as
+ * skipped without a reason. A test that skips itself has not passed.
  */
 export function resultsOf(specs: readonly SpecReport[]): Results {
   const hasEnded = ({ LeafNodeType, State, Failure }: SpecReport) =>

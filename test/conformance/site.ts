@@ -16,8 +16,9 @@ const inventory = inventoryOf(
 );
 
 /**
- * Creates a new site in a copy of the checkout, and removes it afterwards. Tests that were interrupted may have left webhooks
- * and taints, so an earlier site is removed first. The suite removes it too, since it is in the folder of the suite's first lane.
+ * Creates a new site in a copy of the checkout, and removes it afterwards. Tests that were
+ * interrupted may have left webhooks and taints, so an earlier site is removed first. The suite
+ * removes it too, since it is in the folder of the suite's first lane.
  * @param use gets the path of a kubeconfig
  */
 export async function withSite(

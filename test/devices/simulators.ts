@@ -1,6 +1,8 @@
 /**
- * Simulators of switches, on this machine. They speak what the makers document and no more; no real device has been asked.
- * @see shelly-api-docs.shelly.cloud, Gen2, Switch; tasmota.github.io, Commands, Power; digital-loggers.com/rest.html
+ * Simulators of switches, on this machine. They speak what the makers document and no more; no real
+ * device has been asked.
+ * @see shelly-api-docs.shelly.cloud, Gen2, Switch; tasmota.github.io, Commands, Power;
+ * digital-loggers.com/rest.html
  */
 import { createHash } from "node:crypto";
 import { createServer, type IncomingMessage, type RequestListener } from "node:http";

@@ -1,6 +1,6 @@
 /**
- * Each kind against a simulator of its device. IPMI: against a stand-in for ipmitool, which shows how it is called; the
- * same calls were tried by hand on OpenIPMI's simulator, ipmi_sim.
+ * Each kind against a simulator of its device. IPMI: against a stand-in for ipmitool, which shows
+ * how it is called; the same calls were tried by hand on OpenIPMI's simulator, ipmi_sim.
  */
 import { createSocket } from "node:dgram";
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

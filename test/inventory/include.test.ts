@@ -17,7 +17,10 @@ import { VersionsProject } from "../support/versions-project";
 
 const web = "web: { domain: home.internal, certificates: own }";
 
-/** @param own what the stack's own file has below `releases:` @param files that it includes, by their names in stacks/ */
+/**
+ * @param own what the stack's own file has below `releases:`
+ * @param files that it includes, by their names in stacks/
+ */
 function projectWith(own: string, files: Readonly<Record<string, string>>): VersionsProject {
   const include = Object.keys(files).map((name) => `stacks/${name}`);
   const project = new VersionsProject(`${own}\ninclude: [${include.join(", ")}]\n`);

@@ -98,7 +98,10 @@ test("Pulumi prints the error without a stack trace, with one line per fault", (
   );
 });
 
-/** The inventories that come with the project. They lack host keys, which only the machines' owners know. */
+/**
+ * The inventories that come with the project. They lack host keys, which only the machines' owners
+ * know.
+ */
 const stacks = readdirSync(join(root, "stacks")).filter((file) => file.endsWith(".yaml"));
 
 test("the project's inventories are found", () => {

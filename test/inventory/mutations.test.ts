@@ -1,4 +1,7 @@
-/** Generated mistakes: every slip at every place of the project's own inventories is refused at its place. */
+/**
+ * Generated mistakes: every slip at every place of the project's own inventories is refused at its
+ * place.
+ */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Path, pathText, renderFault } from "../../inventory/fault";
@@ -45,8 +48,8 @@ describe.each(inventories)("%s", (stack) => {
       const { at } = mutation;
       const own = at && found.find(({ path }) => concerns(path, at));
       const key = at?.at(-1);
-      // The reported line is the one a person has to look at: it has the key, or, if that was left out, the key of the
-      // section that lacks it.
+      // The reported line is the one a person has to look at: it has the key, or, if that was left
+      // out, the key of the section that lacks it.
       const line = own && (lines[own.line - 1] ?? "");
       const place =
         mutation.kind === "left out" ||
@@ -83,12 +86,16 @@ describe.each(inventories)("%s", (stack) => {
 const fromSchema =
   /(?<=like )`.*?`|(?<=one like |must be one of |must be from ).*?(?=, or remove|$)|(?<=and \} )\(.*\)/;
 
-/** What differs from place to place besides: the slip itself, the word that was meant, other hosts and numbers. */
+/**
+ * What differs from place to place besides: the slip itself, the word that was meant, other hosts
+ * and numbers.
+ */
 const incidental = /^".*?"|(?<=did you mean |hosts\.)[\w-]+|\d+/g;
 
 /**
- * Each answer's wording once, with the kinds of slip that cause it and the first such answer in full. Then, for each field,
- * what the wordings take from the schema, and whether they offer to remove it.
+ * Each answer's wording once, with the kinds of slip that cause it and the first such answer in
+ * full. Then, for each field, what the wordings take from the schema, and whether they offer to
+ * remove it.
  */
 function slips(): string[] {
   const wordings = new Map<string, { kinds: Set<string>; first: string[] }>();
@@ -133,7 +140,8 @@ function slips(): string[] {
   ];
 }
 
-// People review the wording as text: `npx vitest run -u` writes the file, and git shows what has changed.
+// People review the wording as text: `npx vitest run -u` writes the file, and git shows what has
+// changed.
 test("typing mistakes, one for each wording", async () => {
   await expect(`${slips().join("\n\n")}\n`).toMatchFileSnapshot("../golden/inventory/slips.txt");
 }, 600_000);

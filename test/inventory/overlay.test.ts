@@ -60,7 +60,8 @@ test("a site whose hosts an overlay has elsewhere has no bucket", () => {
   expect(bucketWith("hosts: { gw: { ssh: home.example.org } }")).toEqual(copyTo);
 });
 
-// Broken by: cutting the power of a real machine when its twin is switched off, or asking MaaS about the twin.
+// Broken by: cutting the power of a real machine when its twin is switched off, or asking MaaS
+// about the twin.
 test("a host that an overlay has elsewhere has no outlet, and no MaaS", () => {
   const text = `${edited([
     [

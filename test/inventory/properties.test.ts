@@ -33,7 +33,10 @@ function outcome(text: string): "site" | "faults" {
   }
 }
 
-/** Permutations of the keys of a section of the base. Releases are not shuffled, since their order has a meaning. */
+/**
+ * Permutations of the keys of a section of the base. Releases are not shuffled, since their order
+ * has a meaning.
+ */
 function shuffled(section: string) {
   const data = parse(base) as Data;
   const keys = Object.keys(data[section] as Data);
@@ -98,7 +101,8 @@ test("a strange value anywhere is accepted or refused, but never a crash", () =>
       if (outcome(stringify(data)) === "faults") refused += 1;
     }
   }
-  // Most strange values are wrong in most places. Few refusals would mean that the reader does not check.
+  // Most strange values are wrong in most places. Few refusals would mean that the reader does not
+  // check.
   expect(refused).toBeGreaterThan(1000);
 }, 300_000);
 

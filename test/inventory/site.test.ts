@@ -169,7 +169,8 @@ kubernetes: { version: v1.36.2, containerd: 2.2.0, podNetwork: "FD44:0::/56", se
   expect(site.kubernetes).toMatchObject({ podNetwork: "fd44::/56", serviceNetwork: "fd96::/112" });
 });
 
-// Broken by: keeping "key=:Effect", which every preview would show as different from what the node has.
+// Broken by: keeping "key=:Effect", which every preview would show as different from what the node
+// has.
 test("a taint with an empty value is written as nodes report it", () => {
   const site = siteWith([
     "labels: { example.org/rack: cellar }",

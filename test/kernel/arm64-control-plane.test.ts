@@ -1,6 +1,7 @@
 /**
- * A machine with a Raspberry Pi 4's processor is the only node of a site with `defaults`, converged by plain `pulumi`. Its clock is
- * slowed down. Not proved here: a Raspberry Pi's firmware, boot loader and own kernel; timeouts; Traefik and Ceph on arm64.
+ * A machine with a Raspberry Pi 4's processor is the only node of a site with `defaults`, converged
+ * by plain `pulumi`. Its clock is slowed down. Not proved here: a Raspberry Pi's firmware, boot
+ * loader and own kernel; timeouts; Traefik and Ceph on arm64.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, parseDocument } from "yaml";

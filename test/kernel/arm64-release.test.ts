@@ -1,7 +1,8 @@
 /**
- * A machine with a Raspberry Pi 4's processor is the only worker of a site, and so runs Traefik, a release with a volume, and their
- * backup. Not proved here: a Raspberry Pi's firmware, boot loader and own kernel; and network policies, since the lab's images have a
- * digest for each architecture, and their enforcer would get that of the control plane.
+ * A machine with a Raspberry Pi 4's processor is the only worker of a site, and so runs Traefik, a
+ * release with a volume, and their backup. Not proved here: a Raspberry Pi's firmware, boot loader
+ * and own kernel; and network policies, since the lab's images have a digest for each architecture,
+ * and their enforcer would get that of the control plane.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse, parseDocument } from "yaml";

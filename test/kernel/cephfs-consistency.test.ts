@@ -1,6 +1,7 @@
 /**
- * The kernel's CephFS driver beside a host with ceph-fuse. The virtual machine mounts it by hand, with the key of the hosts. The test
- * creates the site, and removes it. Not proved here: two machines with the kernel's driver.
+ * The kernel's CephFS driver beside a host with ceph-fuse. The virtual machine mounts it by hand,
+ * with the key of the hosts. The test creates the site, and removes it. Not proved here: two
+ * machines with the kernel's driver.
  */
 import { afterAll, beforeAll, describe } from "vitest";
 import { parseDocument } from "yaml";

@@ -1,6 +1,7 @@
 /**
- * One machine with Debian's own kernel plays both a NAS and the host that mounts it, by Croft's kinds and units. The test creates a
- * twin for its network, and removes it. Not proved here: a maker's NAS, and the engine's part.
+ * One machine with Debian's own kernel plays both a NAS and the host that mounts it, by Croft's
+ * kinds and units. The test creates a twin for its network, and removes it. Not proved here: a
+ * maker's NAS, and the engine's part.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { kind } from "../../components/data/nfs/kinds/nas-export/kind";

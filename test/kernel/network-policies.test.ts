@@ -1,6 +1,7 @@
 /**
- * The enforcer as upstream wrote it, on Debian's kernel. lab/network/isolation tests everything else, with a build that queues packets in another
- * way. The test creates a site of one container and one virtual machine, and removes both.
+ * The enforcer as upstream wrote it, on Debian's kernel. lab/network/isolation tests everything
+ * else, with a build that queues packets in another way. The test creates a site of one container
+ * and one virtual machine, and removes both.
  */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { stringify } from "yaml";
@@ -60,7 +61,8 @@ beforeAll(async () => {
   site = await LabSite.bare(stack);
   machine = await startMachine(stack, { name: "machine", number: 50 });
   declare(machine.hostKey);
-  // While its pods start, the emulated processor can miss a timeout, such as the ten seconds of haproxy's reload.
+  // While its pods start, the emulated processor can miss a timeout, such as the ten seconds of
+  // haproxy's reload.
   const first = await site.tryUp();
   if (first.code !== 0) {
     console.log(first.output.slice(-3000));

@@ -1,7 +1,8 @@
 /**
- * A cluster with its volumes on NFS, laid out like the example `pi`: the control plane exports them and backs them up, and a worker with
- * Debian's own kernel runs MariaDB on them. The control plane is a container, so its server is NFS-Ganesha; kernel/nfs tests the kernel's.
- * Each test continues where the one before has ended. Not proved here: a NAS, from which the backups read over NFS too.
+ * A cluster with its volumes on NFS, laid out like the example `pi`: the control plane exports them
+ * and backs them up, and a worker with Debian's own kernel runs MariaDB on them. The control plane
+ * is a container, so its server is NFS-Ganesha; kernel/nfs tests the kernel's. Each test continues
+ * where the one before has ended. Not proved here: a NAS, from which the backups read over NFS too.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
@@ -98,7 +99,8 @@ test("a database on NFS is backed up by the host that exports it", async () => {
   expect(await rows("later")).toEqual(["saved", "later"]);
 });
 
-// Broken by: a pod that starts on the replaced directory, which its node has cached under the old name.
+// Broken by: a pod that starts on the replaced directory, which its node has cached under the old
+// name.
 test("it starts on the restored files, also on a node that has just looked up its volume", async () => {
   // The restarts of a crashing container look it up too.
   const lookUp = `while pgrep -x mariadbd; do ls ${volume}/..; sleep 1; done`;

@@ -1,6 +1,7 @@
 /**
- * `pulumi up` shares a folder over the mesh between two machines with Debian's own kernel. The test creates a twin for its
- * network, and removes it. kernel/nfs-volumes has a cluster with its volumes on NFS.
+ * `pulumi up` shares a folder over the mesh between two machines with Debian's own kernel. The test
+ * creates a twin for its network, and removes it. kernel/nfs-volumes has a cluster with its volumes
+ * on NFS.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { VirtualMachine } from "../../lab/machine/machine";
@@ -61,7 +62,8 @@ test("a process that writes continues after a restart of the server", async () =
   await eventually("more ticks", 600, async () => ((await lines()) > before ? true : undefined));
 });
 
-// Broken by: a mount that a shutdown waits for, or an automount that times out and leaves an empty directory.
+// Broken by: a mount that a shutdown waits for, or an automount that times out and leaves an empty
+// directory.
 test("without the server, the other machine restarts, and processes wait for it", async () => {
   await server.remove();
   await client.reboot();

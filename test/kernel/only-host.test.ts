@@ -1,6 +1,7 @@
 /**
- * A new user's site on one virtual machine with Debian 13, and so a control plane on Debian's own kernel, with cgroup v2 and
- * AppArmor. Each test continues where the one before has ended. Not proved here: upstream's binaries, firmware and a boot loader.
+ * A new user's site on one virtual machine with Debian 13, and so a control plane on Debian's own
+ * kernel, with cgroup v2 and AppArmor. Each test continues where the one before has ended. Not
+ * proved here: upstream's binaries, firmware and a boot loader.
  */
 import { appendFileSync, mkdirSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * A disk from Ceph, on two virtual machines without a role. The test creates the site, and removes it. Not proved
- * here: a disk on a storage host, and pods on one.
+ * A disk from Ceph, on two virtual machines without a role. The test creates the site, and removes
+ * it. Not proved here: a disk on a storage host, and pods on one.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";

@@ -1,6 +1,7 @@
 /**
- * The lab on a standard Debian 13 without Docker: a virtual machine runs the twin of a site with one node. Each test continues
- * where the one before has ended. Not proved here: filling the cache, which is a copy, several hosts, and Ceph.
+ * The lab on a standard Debian 13 without Docker: a virtual machine runs the twin of a site with
+ * one node. Each test continues where the one before has ended. Not proved here: filling the cache,
+ * which is a copy, several hosts, and Ceph.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

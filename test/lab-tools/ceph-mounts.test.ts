@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { cephConnections } from "../../lab/twin/ceph-mounts";
 
-// Not proved here: that aborting a connection frees the processes that hang in it. That was tried by hand on the lab.
+// Not proved here: that aborting a connection frees the processes that hang in it. That was tried
+// by hand on the lab.
 
 test("only CephFS is ended, not the workstation's own file systems in user space", () => {
   const mounts = [

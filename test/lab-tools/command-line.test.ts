@@ -36,7 +36,8 @@ test.each([
   expect(parse).toThrow(message);
 });
 
-// `npm run lab down --stack home` starts the script with "down home", and with "--stack=home" with "down" alone.
+// `npm run lab down --stack home` starts the script with "down home", and with "--stack=home" with
+// "down" alone.
 test.each([["down", "home"], ["down"]])(
   "a stack that npm has taken is refused (%s)",
   (...positionals) => {

@@ -39,7 +39,8 @@ test.runIf(has("nft")).each([
   ["partition", renderPartition(["10.77.0.12"])],
   ["nothing", RENDERED_NOTHING],
 ])("nft accepts the rules: %s", (_, rules) => {
-  // In its own network namespace: nft checks against the kernel, and must not touch the workstation's rules.
+  // In its own network namespace: nft checks against the kernel, and must not touch the
+  // workstation's rules.
   const asRoot = process.getuid?.() === 0 ? [] : ["--map-root-user"];
   execFileSync("unshare", [...asRoot, "--net", "/usr/sbin/nft", "--check", "-f", "-"], {
     input: rules,

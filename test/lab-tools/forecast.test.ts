@@ -98,7 +98,8 @@ function forecasts(due: readonly string[], builds: readonly string[], minutesEac
   return shown;
 }
 
-// Broken by: a position in a fixed list. The count then jumps when the builds come in another order.
+// Broken by: a position in a fixed list. The count then jumps when the builds come in another
+// order.
 test("the builds are counted as they begin", () =>
   expect(
     forecasts(["a", "b", "c", "d"], ["a", "d", "b", "c"]).map((text) => text.split(",")[0]),

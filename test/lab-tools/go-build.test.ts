@@ -10,7 +10,10 @@ import { ensureGoBinary } from "../../lab/toolchain/go-build";
 import { has } from "../support/prerequisites";
 import { cachedTool } from "../support/toolchain";
 
-/** Builds a program that prints its version, and uses the resolver. @returns the binary's path, and that of its source */
+/**
+ * Builds a program that prints its version, and uses the resolver.
+ * @returns the binary's path, and that of its source
+ */
 async function built(cgo: boolean): Promise<{ binary: string; source: string }> {
   const source = mkdtempSync(join(tmpdir(), "croft-module-"));
   vi.stubEnv("CROFT_CACHE", source);

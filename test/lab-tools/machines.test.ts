@@ -1,6 +1,7 @@
 /**
- * The command, a simulated MaaS and the lab's own functions for containers, with stand-ins for Docker, OpenSSH's client and
- * Pulumi. What runs in the containers is shown by setup/maas in test/lab.
+ * The command, a simulated MaaS and the lab's own functions for containers, with stand-ins for
+ * Docker, OpenSSH's client and Pulumi. What runs in the containers is shown by setup/maas in
+ * test/lab.
  */
 import { execFile } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -44,7 +45,9 @@ case "$1 $2" in
 *) echo "pulumi $*" ;;
 esac`;
 
-/** A folder in place of a project whose lab is up, with stand-ins for the binaries that it calls. */
+/**
+ * A folder in place of a project whose lab is up, with stand-ins for the binaries that it calls.
+ */
 async function project() {
   const folder = mkdtempSync(join(tmpdir(), "croft-machines-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));

@@ -1,4 +1,7 @@
-/** What the mirror takes from other people's packages: Ceph from Debian, and Traefik from conda-forge. */
+/**
+ * What the mirror takes from other people's packages: Ceph from Debian, and Traefik from
+ * conda-forge.
+ */
 import { execFileSync } from "node:child_process";
 import {
   copyFileSync,
@@ -80,7 +83,8 @@ describe("after Debian has given the lab Ceph 20.2.99", () => {
     expect((await chosen("19.2.3", true))[0]).toBe(versions.ceph));
 });
 
-// Broken by: serving the other release under the site's tag. Croft would refuse to go back to the site's version.
+// Broken by: serving the other release under the site's tag. Croft would refuse to go back to the
+// site's version.
 test("the overlay declares the release that the mirror has in place of the site's", () => {
   const plan = planTwin("lab", [{ name: "gw", disks: [] }], "/d");
   const mirror = { lock: "/l.yaml", http: "http://m:1", registry: "http://m:2", ceph: "20.2.5" };

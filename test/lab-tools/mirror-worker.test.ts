@@ -1,4 +1,7 @@
-/** What the mirror holds for a node with another processor. That it runs is shown by test/kernel/arm64.test.ts. */
+/**
+ * What the mirror holds for a node with another processor. That it runs is shown by
+ * test/kernel/arm64.test.ts.
+ */
 import { expect, test } from "vitest";
 import { rowKey } from "../../artifacts/lock";
 import { versionsOf } from "../../artifacts/stated";

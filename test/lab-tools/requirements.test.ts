@@ -1,4 +1,7 @@
-/** What the lab refuses before it builds anything. Not proved here: that the facts are read from the workstation. */
+/**
+ * What the lab refuses before it builds anything. Not proved here: that the facts are read from the
+ * workstation.
+ */
 import { expect, test } from "vitest";
 import { type Kernel, kernelFaults, workstationFault } from "../../lab/twin/requirements";
 

@@ -1,6 +1,6 @@
 /**
- * The tampering matrix is complete: every input of every kind has a case on real hosts, or a reason to have none. What
- * the cases prove is shown where they run, in test/lab.
+ * The tampering matrix is complete: every input of every kind has a case on real hosts, or a reason
+ * to have none. What the cases prove is shown where they run, in test/lab.
  */
 import { expect, test } from "vitest";
 import { loadKinds } from "../../provider/kinds/registry";

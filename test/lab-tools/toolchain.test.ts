@@ -69,7 +69,9 @@ describe("building a tool", () => {
   );
 });
 
-/** Binaries that the lab can build in several versions, by the beginning of their folders' names. */
+/**
+ * Binaries that the lab can build in several versions, by the beginning of their folders' names.
+ */
 const versioned = {
   kubernetes: "kubelet",
   containerd: "containerd",
@@ -93,7 +95,8 @@ test.each(
   );
 });
 
-// Broken by: a later version in a table of images that nobody has pinned. No lab could be raised with it.
+// Broken by: a later version in a table of images that nobody has pinned. No lab could be raised
+// with it.
 test("the lab can build all that a site on any of its Kubernetes versions needs", () => {
   for (const version of ["1.36.2", "1.36.8", "1.37.3"]) {
     const { etcdImage, corednsImage } = clusterImagesOf(version)!;
@@ -115,9 +118,11 @@ function requiredBy({ module }: GoBinary): Map<string, string> {
   );
 }
 
-// Broken by: a new default version of Kubernetes, while the other modules keep the dependencies of the former.
+// Broken by: a new default version of Kubernetes, while the other modules keep the dependencies of
+// the former.
 test("a first run has one version of client-go, and no binary has an older dependency than Kubernetes", () => {
-  // Pulumi has no client-go, and its language host and the old plugin are years older than the rest.
+  // Pulumi has no client-go, and its language host and the old plugin are years older than the
+  // rest.
   const apart = ["ceph", "pulumi", "pulumi-language-nodejs", "flannel-cni"];
   const site = statedIn({ kubernetes: { ...kubernetes, metricsServer: true } });
   const { containerd, etcdImage, corednsImage } = versionsOf(site);

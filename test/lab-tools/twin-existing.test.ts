@@ -5,7 +5,10 @@ import { expect, test } from "vitest";
 import { hostOf, type Inspected, removedOwner } from "../../lab/twin/existing";
 import { planTwin, type TwinHost } from "../../lab/twin/plan";
 
-/** Output of `docker container inspect` (Docker Engine API v1.41, ContainerInspect), shortened to what is read. */
+/**
+ * Output of `docker container inspect` (Docker Engine API v1.41, ContainerInspect), shortened to
+ * what is read.
+ */
 const inspected: Inspected = {
   Name: "/croft-pi-nas",
   Config: {

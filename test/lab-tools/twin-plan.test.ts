@@ -189,7 +189,8 @@ test("architectures have Debian's names", () => {
 });
 
 test("a host gets the bounding set's capabilities, except for the clock", () => {
-  // capabilities(7): CAP_CHOWN is 0, CAP_NET_ADMIN 12, CAP_SYS_RESOURCE 24, CAP_SYS_TIME 25, CAP_AUDIT_READ 37.
+  // capabilities(7): CAP_CHOWN is 0, CAP_NET_ADMIN 12, CAP_SYS_RESOURCE 24, CAP_SYS_TIME 25,
+  // CAP_AUDIT_READ 37.
   const status = (bits: readonly number[]) =>
     `CapBnd:\t${bits.reduce((mask, bit) => mask | (1n << BigInt(bit)), 0n).toString(16)}\n`;
   expect(grantable(status([0, 12, 25, 37, 39]))).toEqual(["CHOWN", "NET_ADMIN", "AUDIT_READ"]);

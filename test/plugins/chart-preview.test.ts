@@ -1,4 +1,7 @@
-/** What the preview says about a chart. Each test continues where the one before has ended. No pod runs here. */
+/**
+ * What the preview says about a chart. Each test continues where the one before has ended. No pod
+ * runs here.
+ */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { chartYaml, crd, deployment } from "../support/charts";
 import { has } from "../support/prerequisites";

@@ -1,4 +1,7 @@
-/** What the real engine prints about Kubernetes objects. Each test continues where the one before has ended. No pod runs here. */
+/**
+ * What the real engine prints about Kubernetes objects. Each test continues where the one before
+ * has ended. No pod runs here.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

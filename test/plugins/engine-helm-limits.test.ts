@@ -1,4 +1,7 @@
-/** What Croft does about the limits of Pulumi's Helm plugin, under the real engine, Helm and API server. There is no kubelet. */
+/**
+ * What Croft does about the limits of Pulumi's Helm plugin, under the real engine, Helm and API
+ * server. There is no kubelet.
+ */
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";

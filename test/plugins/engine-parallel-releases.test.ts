@@ -1,4 +1,7 @@
-/** Parallel releases under the real engine, Helm and API server. There is no kubelet, so nothing crashes here. */
+/**
+ * Parallel releases under the real engine, Helm and API server. There is no kubelet, so nothing
+ * crashes here.
+ */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * Releases from images under the real engine, Helm and API server, in a project's folder that is not Croft's. There is no
- * kubelet, so the containers have no replicas.
+ * Releases from images under the real engine, Helm and API server, in a project's folder that is
+ * not Croft's. There is no kubelet, so the containers have no replicas.
  */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

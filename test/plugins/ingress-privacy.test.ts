@@ -1,4 +1,7 @@
-/** The admission policies for Ingresses, on a real API server. test/lab/web/foreign-ingress has Traefik. */
+/**
+ * The admission policies for Ingresses, on a real API server. test/lab/web/foreign-ingress has
+ * Traefik.
+ */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { renderPrivacyPolicy } from "../../components/addons/web/foreign/render-policy";
 import { kind } from "../../components/addons/web/kinds/foreign-ingresses/kind";

@@ -4,7 +4,8 @@ import { UNKNOWN } from "../../provider/grpc/sentinels";
 import type { Properties } from "../../provider/grpc/wire";
 import { StandInClient } from "./support/client";
 
-// Which changes of the provider's configuration replace it, and with it every object it has created.
+// Which changes of the provider's configuration replace it, and with it every object it has
+// created.
 
 let client: StandInClient;
 

@@ -118,7 +118,8 @@ describe.runIf(has("controlPlane"))("objects on a control plane", () => {
     expect(updated).not.toHaveProperty("metadata.labels.b");
   });
 
-  // The expectations are those of `Creation`, `ssaUpdate` and `patchForce` in the original's provider/pkg/await/await.go.
+  // The expectations are those of `Creation`, `ssaUpdate` and `patchForce` in the original's
+  // provider/pkg/await/await.go.
   describe.each([
     { upsertExistingObjects: false, enablePatchForce: false },
     { upsertExistingObjects: true, enablePatchForce: false },

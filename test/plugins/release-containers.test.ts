@@ -1,4 +1,7 @@
-/** What was added to the containers of a release from images, with Croft's own chart, Helm and a real API server. No pod runs. */
+/**
+ * What was added to the containers of a release from images, with Croft's own chart, Helm and a
+ * real API server. No pod runs.
+ */
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { HttpsApi } from "../../components/kubernetes/live/api/https";
 import { credentialsOf } from "../../components/kubernetes/live/api/kubeconfig";
@@ -85,7 +88,8 @@ describe.runIf(has("controlPlane"))("the containers of a release from images", (
       "differences",
     ]);
 
-  // Broken by: comparing with the manifest, which lacks the API's defaults and its form of a quantity.
+  // Broken by: comparing with the manifest, which lacks the API's defaults and its form of a
+  // quantity.
   test("what Helm has installed or patched is no drift", async () => {
     const more = declared({
       healthcheck: { path: "/health" },

@@ -1,6 +1,7 @@
 /**
- * Pulumi and its plugins are killed at certain writes of Helm, under the real engine and API server. One release is from images and
- * one from a chart. Each test continues where the one before has ended. There is no kubelet, so lab/preview/killed-releases has the pods.
+ * Pulumi and its plugins are killed at certain writes of Helm, under the real engine and API
+ * server. One release is from images and one from a chart. Each test continues where the one before
+ * has ended. There is no kubelet, so lab/preview/killed-releases has the pods.
  */
 import { once } from "node:events";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -63,7 +64,8 @@ describe.runIf(has("engine", "controlPlane"))("one run", { timeout: 600_000 }, (
     const ended = once(engine, "exit").then(() => "the run has ended");
     expect(await Promise.race([reached, ended])).toBe("reached");
     if (when === "after") {
-      // The API drops the request of a dead client. So Helm stays alive until its write is done, but the engine saves nothing more.
+      // The API drops the request of a dead client. So Helm stays alive until its write is done,
+      // but the engine saves nothing more.
       engine.kill("SIGSTOP");
       for (const answer of held.splice(0)) answer(true);
       const pending = "/api/v1/secrets?labelSelector=status=pending-upgrade";
@@ -100,7 +102,8 @@ describe.runIf(has("engine", "controlPlane"))("one run", { timeout: 600_000 }, (
     await expectLive({ A: "one" });
   });
 
-  // Broken by: leaving Helm's inputs as they are. The plugin reads the values of the unfinished revision as applied.
+  // Broken by: leaving Helm's inputs as they are. The plugin reads the values of the unfinished
+  // revision as applied.
   test("applies an edit of which Helm has only written the record, as its preview has planned", async () => {
     declare({ A: "two" });
     await kill("before", firstObject);
@@ -108,7 +111,8 @@ describe.runIf(has("engine", "controlPlane"))("one run", { timeout: 600_000 }, (
     await expectLive({ A: "two" });
   });
 
-  // Broken by: deleting the unfinished revision. The state keeps its added value, and nothing else tells that Helm has to run.
+  // Broken by: deleting the unfinished revision. The state keeps its added value, and nothing else
+  // tells that Helm has to run.
   test("applies an added value, after the run that was to finish it was killed too", async () => {
     declare({ A: "two", B: "new" });
     await kill("before", firstObject);

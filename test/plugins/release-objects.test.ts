@@ -1,6 +1,7 @@
 /**
- * What a preview sees of a release's objects, and what an update restores, on a real API server and with records that
- * Helm itself has written. Not proved here: what controllers of running pods write meanwhile; the lab's tests do that.
+ * What a preview sees of a release's objects, and what an update restores, on a real API server and
+ * with records that Helm itself has written. Not proved here: what controllers of running pods
+ * write meanwhile; the lab's tests do that.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -39,8 +40,8 @@ describe.runIf(has("controlPlane"))("the objects of a release", () => {
     spec: { template: { spec: { containers: [{ name: "web", ...fields }] } } },
   });
 
-  // Broken by: comparing texts instead of what the API makes of them: it writes cpu 1000m as "1", and adds a protocol
-  // to ports.
+  // Broken by: comparing texts instead of what the API makes of them: it writes cpu 1000m as "1",
+  // and adds a protocol to ports.
   test("untouched: no differences", async () => expect(await site.seen()).toEqual({}));
 
   test("fields beside the released ones are not differences", async () => {
@@ -98,7 +99,8 @@ describe.runIf(has("controlPlane"))("the objects of a release", () => {
       {
         "Deployment web/hi spec.template.spec.containers[web].ports[http].containerPort":
           "9, released as 8080",
-        // Additions beside the released fields are removed too: the API cannot tell them from the edited one.
+        // Additions beside the released fields are removed too: the API cannot tell them from the
+        // edited one.
         "Deployment web/hi spec.template.spec.containers[web].env[ZERO]":
           '{"name":"ZERO","value":"0"}, not released',
         "Deployment web/hi spec.template.spec.containers[web].env[ADDED]":
@@ -215,8 +217,8 @@ describe.runIf(has("controlPlane"))("the objects of a release", () => {
     return pods();
   }
 
-  // Broken by: taking an account for the old one because it has the same name. The API refuses the tokens of the old
-  // one's pods.
+  // Broken by: taking an account for the old one because it has the same name. The API refuses the
+  // tokens of the old one's pods.
   test("a ServiceAccount recreated by hand shows the pods that are older than it, and they are replaced", async () => {
     const old = await oldPods();
     await site.remove(at.account);
@@ -243,7 +245,8 @@ describe.runIf(has("controlPlane"))("the objects of a release", () => {
     expect((await pods()).filter((name) => old.includes(name))).toEqual([]);
   });
 
-  // Broken by: a field manager other than Helm's, or restoring an object without Helm's labels and annotations.
+  // Broken by: a field manager other than Helm's, or restoring an object without Helm's labels and
+  // annotations.
   test("Helm can upgrade restored objects, and its newest record is the one that counts", async () => {
     site.upgrade("--set", "tag=2");
     expect(await site.seen({ values: { tag: 2 } })).toEqual({});

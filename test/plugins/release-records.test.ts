@@ -1,6 +1,7 @@
 /**
- * Which API server is asked about a release's objects, and what they are compared with, on a real API server and with
- * records that Helm itself has written: servers that do not answer or refuse, missing definitions, and Helm at work.
+ * Which API server is asked about a release's objects, and what they are compared with, on a real
+ * API server and with records that Helm itself has written: servers that do not answer or refuse,
+ * missing definitions, and Helm at work.
  */
 import { createServer, type AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -52,7 +53,8 @@ describe.runIf(has("controlPlane"))("the API and the records of a release", () =
     expect(await site.seen()).toEqual({});
   });
 
-  // Broken by: leaving the description to Helm. No input would change, and no new revision be created.
+  // Broken by: leaving the description to Helm. No input would change, and no new revision be
+  // created.
   test("somebody else's revision has to be replaced, until one of Croft's has done so", async () => {
     site.upgrade("--description", "Croft");
     expect(await site.described()).toBe("Croft");
@@ -131,7 +133,8 @@ describe.runIf(has("controlPlane"))("the API and the records of a release", () =
     await new Promise((resolve) => silent.close(resolve));
   });
 
-  // Broken by: restoring the objects of the previous revision, since the next one has to change them again.
+  // Broken by: restoring the objects of the previous revision, since the next one has to change
+  // them again.
   test("a failed revision is the only difference, until another replaces it", async () => {
     const hasty = ["--set", "tag=2", "--wait", "--timeout", "1s", "--description", "Croft"];
     expect(() => site.upgrade(...hasty)).toThrow();

@@ -1,4 +1,7 @@
-/** A change of a chart's version, on a real API server and with Helm's own records. No pod runs here. */
+/**
+ * A change of a chart's version, on a real API server and with Helm's own records. No pod runs
+ * here.
+ */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { kind } from "../../components/releases/kinds/release-objects/kind";
 import { FakeSession } from "../components/kubernetes/fake-session";

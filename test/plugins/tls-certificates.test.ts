@@ -7,8 +7,8 @@ import { needs } from "../support/prerequisites";
 
 needs("openssl");
 
-// Expected values come from OpenSSL, OpenSSH and Node's crypto. Not proved here: the original's own bytes, which are
-// random.
+// Expected values come from OpenSSL, OpenSSH and Node's crypto. Not proved here: the original's own
+// bytes, which are random.
 
 const bench = new TlsBench();
 

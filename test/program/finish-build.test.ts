@@ -12,7 +12,8 @@ import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { finishBuild } from "../../program/finish-build";
 
-// Broken by: leaving a renamed kind in dist/, where the provider then finds two; or by a build without its scripts.
+// Broken by: leaving a renamed kind in dist/, where the provider then finds two; or by a build
+// without its scripts.
 test("files without a source are removed, scripts are copied, the CLI is executable, and nothing else changes", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-build-"));
   const write = (file: string, text = "") => {

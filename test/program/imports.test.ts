@@ -30,7 +30,9 @@ const imports: Imports = new Map(
     .map((file) => [file, importsOf(file)]),
 );
 
-/** The shortest circle through each file that is imported from another folder and leads back there. */
+/**
+ * The shortest circle through each file that is imported from another folder and leads back there.
+ */
 function circles(all: Imports): string[] {
   const folderOf = (file: string) => file.split("/")[0];
   return [...all.keys()].flatMap((start) => {

@@ -95,7 +95,8 @@ test.each([
   expect(await new AddressBook(folder, undefined).current(URN, old("one"))).toEqual(old("one"));
 });
 
-// Broken by: a stricter reading of the stack's settings than the engine's. Host keys would go into another inventory.
+// Broken by: a stricter reading of the stack's settings than the engine's. Host keys would go into
+// another inventory.
 test("the path may be configured without the project's name", async () => {
   writeFileSync(join(folder, "Pulumi.den.yaml"), "config:\n  inventory: sites/den.yaml\n");
   const found = await new AddressBook(folder, undefined).current(URN, old("one"));

@@ -2,7 +2,8 @@ import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { scriptFrom } from "../support/scripts";
 
-// Broken by: taking the output of newer systemd versions for a state, which keeps a missing unit from being created.
+// Broken by: taking the output of newer systemd versions for a state, which keeps a missing unit
+// from being created.
 test.each([
   ["not-found", ""],
   ["", ""],

@@ -36,7 +36,8 @@ describe("the cause of a difference", () => {
     expect(world.said).toEqual(["info: the declaration has changed: name"]);
   });
 
-  // Broken by: staying silent once anything was reported, since the engine first asks about the inputs in the state.
+  // Broken by: staying silent once anything was reported, since the engine first asks about the
+  // inputs in the state.
   test("both, if asked in the engine's order", async () => {
     const world = await read({ size: 1 });
     await world.diff({ ...inputs, size: 1 }, inputs);

@@ -1,6 +1,6 @@
 /**
- * Which steps of a kind the real engine warns of. The kind is made up, and needs no host. The site's own resources are in
- * test/lab/preview/plain-previews.
+ * Which steps of a kind the real engine warns of. The kind is made up, and needs no host. The
+ * site's own resources are in test/lab/preview/plain-previews.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -105,7 +105,8 @@ describe.runIf(has("engine"))("a plain preview", { timeout: 120_000 }, () => {
     ]);
   });
 
-  // Broken by: taking the second Check of a replacement for a new resource, which would open port 22.
+  // Broken by: taking the second Check of a replacement for a new resource, which would open port
+  // 22.
   test("warns once of a replacement, also if an option forces it", async () => {
     const wiping = ["DESTROYS DATA: wipe a (host one)"];
     expect(await warnings({ one: disk("new", 22) })).toEqual(wiping);

@@ -8,8 +8,8 @@ import { croftProject, type EngineProject } from "../support/engine-project";
 import { Sshd } from "./support/sshd";
 import { has } from "../support/prerequisites";
 
-// The provider under the real engine, on a real SSH server. Not proved here: work on separate hosts, which test/lab
-// covers.
+// The provider under the real engine, on a real SSH server. Not proved here: work on separate
+// hosts, which test/lab covers.
 
 const SECRET = "correct-horse-battery-staple";
 const PROGRAM = `

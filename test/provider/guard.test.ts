@@ -34,7 +34,10 @@ test("the guard's scripts are valid shell", () => {
   }
 });
 
-/** A folder with a file, in which the scripts run without systemd: they cannot touch this machine's units. */
+/**
+ * A folder with a file, in which the scripts run without systemd: they cannot touch this machine's
+ * units.
+ */
 test.each([
   ["succeeds and is confirmed stays", "echo new >$file", 0, "new\n"],
   ["fails is undone", "echo new >$file; exit 7", 7, "old\n"],
@@ -67,7 +70,8 @@ test.each([
   expect(readFileSync(file, "utf8")).toBe(left);
 });
 
-// Broken by: taking a slow machine for one that is locked out, or a lost connection for a slow machine.
+// Broken by: taking a slow machine for one that is locked out, or a lost connection for a slow
+// machine.
 test.each([
   ["goes on, and its engine is connected", "running", 5, "waits"],
   ["goes on, and its engine is silent", "running", 60, "restores"],

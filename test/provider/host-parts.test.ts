@@ -1,4 +1,7 @@
-/** An object of which each host has a part: how the parts are read and changed, and left alone on offline hosts. */
+/**
+ * An object of which each host has a part: how the parts are read and changed, and left alone on
+ * offline hosts.
+ */
 import { describe, expect, test } from "vitest";
 import {
   differing,

@@ -44,7 +44,8 @@ describe.runIf(has("sshd"))("ways to log in", () => {
         env: { ...process.env, SSH_AUTH_SOCK: agent },
         stdio: "ignore",
       });
-    // The agent offers its keys in the order in which they were added: the rejected one comes first.
+    // The agent offers its keys in the order in which they were added: the rejected one comes
+    // first.
     add("other");
     expect(await messageOf(whoami(sshd, { SSH_AUTH_SOCK: agent }))).toContain(
       "logging in as root: the host accepts none of our keys; most systems lock root, so write your own account as hosts.twin.user, and run `npx croft init STACK` to prepare it; add yours to the SSH agent with ssh-add, or set CROFT_SSH_KEY",
@@ -74,7 +75,8 @@ describe.runIf(has("sshd"))("ways to log in", () => {
     expect(wrong).not.toContain("battery");
   });
 
-  // Broken by: ignoring its output. Ubuntu's images have this for root, who then fails with "exit code 142" alone.
+  // Broken by: ignoring its output. Ubuntu's images have this for root, who then fails with "exit
+  // code 142" alone.
   test("a key whose forced command only names another user to log in as", async () => {
     const advice = 'Please login as the user "ubuntu" rather than the user "root".';
     const sshd = await Sshd.start({ config: [`ForceCommand echo '${advice}'; exit 142`] });
@@ -82,7 +84,8 @@ describe.runIf(has("sshd"))("ways to log in", () => {
     expect(await messageOf(reading)).toContain(`running commands as root: ${advice}`);
   });
 
-  // Broken by: taking a refused channel for a lost host, or opening more sessions than the server allows.
+  // Broken by: taking a refused channel for a lost host, or opening more sessions than the server
+  // allows.
   test("a server that allows two sessions per connection", async () => {
     const sshd = await Sshd.start({ config: ["MaxSessions 2"] });
     const { session } = openSession(sshd);
@@ -116,7 +119,8 @@ describe.runIf(has("sshd"))("login shells", () => {
     writeFileSync(join(home, name), "printf 'no newline'\n");
   }
 
-  // Broken by: a command line that shells read differently, or an answer that begins in the middle of a line.
+  // Broken by: a command line that shells read differently, or an answer that begins in the middle
+  // of a line.
   test.each(["/bin/sh", "/bin/bash", "/bin/zsh", "/bin/tcsh", "/usr/bin/fish"].filter(existsSync))(
     "%s, with a start-up file that prints text without a newline",
     async (shell) => {

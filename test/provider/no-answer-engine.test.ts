@@ -1,4 +1,7 @@
-/** What the real engine prints if a host cannot be asked, and after a failed run. no-answer.test.ts covers all kinds. */
+/**
+ * What the real engine prints if a host cannot be asked, and after a failed run. no-answer.test.ts
+ * covers all kinds.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

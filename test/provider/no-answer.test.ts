@@ -1,6 +1,7 @@
 /**
- * No answer never means missing, for every resource of the example stacks. Not proved here: that a real connection fails in
- * these ways, which ssh.test.ts shows, and what the kinds find through the Kubernetes API.
+ * No answer never means missing, for every resource of the example stacks. Not proved here: that a
+ * real connection fails in these ways, which ssh.test.ts shows, and what the kinds find through the
+ * Kubernetes API.
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import { clearClusterCache } from "../../components/storage/live/read-cluster";
@@ -43,7 +44,8 @@ describe("every resource of the example stacks", () => {
     ],
   ];
 
-  // Broken by: a kind that catches the error of a probe, and reports what it has not seen as missing or different.
+  // Broken by: a kind that catches the error of a probe, and reports what it has not seen as
+  // missing or different.
   describe.each([
     ["no SSH key", new CredentialsError("no SSH key")],
     ["a host that does not answer", timedOut(access, "reading", 120)],

@@ -6,8 +6,8 @@ import { croftProject, type EngineProject } from "../support/engine-project";
 import { Sshd } from "./support/sshd";
 import { has } from "../support/prerequisites";
 
-// A host that is declared offline, under the real engine. The provider reads the inventory itself; the program's
-// accesses are built here as the program would build them.
+// A host that is declared offline, under the real engine. The provider reads the inventory itself;
+// the program's accesses are built here as the program would build them.
 
 const PROGRAM = `
 const { File } = compiled("provider/kinds/file/resource");
@@ -112,7 +112,8 @@ ${state === "out" ? "" : twin}mesh: { kind: wireguard, network: 10.66.0.0/24 }
     await sshd.stop();
   });
 
-  // Broken by: dropping a resource from the state, whose object then nobody knows when the host is back.
+  // Broken by: dropping a resource from the state, whose object then nobody knows when the host is
+  // back.
   test("keeps all its resources while it is in the inventory", async () => {
     const less = world("offline", { FILES: "a" });
     const { code, output } = await engine.run(["up", "--yes", "--skip-preview"], less);

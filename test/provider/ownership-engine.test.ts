@@ -1,7 +1,8 @@
 /**
- * The owner of a host and the record of its last run, under the real engine and on two real SSH servers. The provider's Machine
- * neither checks nor prepares this machine. Each test continues where the one before has ended. Not proved here: the backup after a
- * run, and hosts of an older Croft.
+ * The owner of a host and the record of its last run, under the real engine and on two real SSH
+ * servers. The provider's Machine neither checks nor prepares this machine. Each test continues
+ * where the one before has ended. Not proved here: the backup after a run, and hosts of an older
+ * Croft.
  */
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";

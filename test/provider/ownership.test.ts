@@ -1,4 +1,7 @@
-/** Whose a host is, from its record and a state. test/provider/ownership-engine.test.ts has the runs. */
+/**
+ * Whose a host is, from its record and a state. test/provider/ownership-engine.test.ts has the
+ * runs.
+ */
 import { expect, test } from "vitest";
 import type { HostAccess } from "../../provider/access";
 import { describeMissedRun, missedRun, nextRecord } from "../../provider/ownership/older-state";

@@ -1,6 +1,6 @@
 /**
- * How a read interprets the files and the user that a package has installed, and how an installation waits. That packages
- * are restored is shown on hosts.
+ * How a read interprets the files and the user that a package has installed, and how an
+ * installation waits. That packages are restored is shown on hosts.
  */
 import { createHash } from "node:crypto";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -76,7 +76,8 @@ function install(binaries: Readonly<Record<string, string>>, files = {}) {
   return host.run(access, { text, vars: { wanted: "curl", torn: "", held: "curl" } });
 }
 
-// Broken by: trying once. A new host updates itself in its first minutes, and `apt-get update` and dpkg do not wait for that.
+// Broken by: trying once. A new host updates itself in its first minutes, and `apt-get update` and
+// dpkg do not wait for that.
 test.each([
   ["waits for the package locks", busyDpkg, busyApt, undefined],
   ["ends with any other error", "dpkg: error: no space left", busyApt, /no space left/],
@@ -87,7 +88,8 @@ test.each([
   else await expect(installing).rejects.toThrow(error);
 });
 
-// Broken by: ending with the errors of `apt-get update`. Homes are full of sources that have been closed since.
+// Broken by: ending with the errors of `apt-get update`. Homes are full of sources that have been
+// closed since.
 test.each([
   ["can be had elsewhere", "true", undefined],
   ["cannot be had either", "exit 100", /evil.example has no Release file/],
@@ -98,7 +100,8 @@ test.each([
   else await expect(installing).rejects.toThrow(error);
 });
 
-// Broken by: quoting errors alone. With packages of a vendor's on the host, apt 2.6 says there only that some are broken.
+// Broken by: quoting errors alone. With packages of a vendor's on the host, apt 2.6 says there only
+// that some are broken.
 test("an installation that other packages prevent names them", async () => {
   const unmet = " python3-rados : Depends: librados2 (= 16.2.11) but 18.2.4 is to be installed";
   const installing = install({
@@ -115,7 +118,10 @@ test("a package that no source has is named once, with what to correct", async (
   );
 });
 
-/** What a kill leaves of an upgrade to a version with another configuration file, which somebody had edited. */
+/**
+ * What a kill leaves of an upgrade to a version with another configuration file, which somebody had
+ * edited.
+ */
 const unpacked = {
   "root/var/lib/dpkg/status":
     "Package: time\nStatus: install ok unpacked\nMaintainer: x\nArchitecture: all\nVersion: 2\n" +
@@ -126,7 +132,8 @@ const unpacked = {
   "root/etc/time.conf.dpkg-new": "new",
 };
 
-// Broken by: letting dpkg ask which of the two to use. Nobody answers, so every later run would end there as well.
+// Broken by: letting dpkg ask which of the two to use. Nobody answers, so every later run would end
+// there as well.
 test.runIf(has("dpkg"))("an upgrade that was killed is completed", () =>
   install(
     {
@@ -137,7 +144,8 @@ test.runIf(has("dpkg"))("an upgrade that was killed is completed", () =>
   ),
 );
 
-// Broken by: installing runc on a host with Docker's own packages. apt then removes them, with all that runs in them.
+// Broken by: installing runc on a host with Docker's own packages. apt then removes them, with all
+// that runs in them.
 test("packages that apt would remove for others are named, except time daemons that chrony replaces", async () => {
   const host = new StandInHost({
     "apt-get": `case "$*" in *" --no-auto-remove "*) ;; *) echo "Remv oldlib [1]" ;; esac
@@ -185,7 +193,10 @@ test.runIf(has("dpkg")).each([
   expect(await packages()).toEqual({});
 });
 
-/** A host on which the set-up of a kernel fails, as dpkg 1.21 and apt 2.6 report it. @param curl its state afterwards */
+/**
+ * A host on which the set-up of a kernel fails, as dpkg 1.21 and apt 2.6 report it.
+ * @param curl its state afterwards
+ */
 const withBrokenKernel = (curl: string) => ({
   dpkg: "printf '/boot: No space left\\ndpkg: error processing package kernel (--configure):\\n' >&2; exit 1",
   "apt-get": "echo 'E: Sub-process /usr/bin/dpkg returned an error code (1)' >&2; exit 100",

@@ -105,7 +105,8 @@ test("a preview of Create is silent if a layer below is missing, and fails if th
   await world.provider.create(call);
 });
 
-// Broken by: comparing nothing once a single input is unknown, or querying a host about an unknown input.
+// Broken by: comparing nothing once a single input is unknown, or querying a host about an unknown
+// input.
 test("with unknown inputs, a kind compares the known ones and reads nothing", async () => {
   const world = new World();
   const refuse: AnyKind["refuse"] = async (reader, { name }) => {

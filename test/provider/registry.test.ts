@@ -24,8 +24,8 @@ test("in every kind, another access is no difference", async () => {
   expect(differing.map(({ type }) => type)).toEqual([]);
 });
 
-// Broken by: importing a resource class into a kind, instead of only its type. The SDK costs 0.4 s at each start, and
-// the provider needs none of it but the protocol's messages.
+// Broken by: importing a resource class into a kind, instead of only its type. The SDK costs 0.4 s
+// at each start, and the provider needs none of it but the protocol's messages.
 test("the provider starts without the SDK", () => {
   const source = `
     require("./dist/provider/kinds/registry.js").loadKinds().then(() =>

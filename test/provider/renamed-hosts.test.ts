@@ -10,7 +10,10 @@ import { access, inputs, World } from "./support/world";
 const folder = mkdtempSync(join(tmpdir(), "croft-renamed-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Reads a resource of host `a` in the state, then creates one of host `b`, with these hosts in the inventory. */
+/**
+ * Reads a resource of host `a` in the state, then creates one of host `b`, with these hosts in the
+ * inventory.
+ */
 async function renaming(hosts: readonly string[], port = access.port): Promise<unknown> {
   const lines = hosts.map(
     (name, n) =>
@@ -33,8 +36,8 @@ async function renaming(hosts: readonly string[], port = access.port): Promise<u
   return provider.create({ ...world.call(), inputs: moved, preview: true });
 }
 
-// Broken by: leaving the old name's resources to the engine, which deletes them last, from the machine that has just got
-// the same ones under its new name.
+// Broken by: leaving the old name's resources to the engine, which deletes them last, from the
+// machine that has just got the same ones under its new name.
 test("a machine whose old name has left the inventory gets no other in the same run", async () => {
   await expect(renaming(["b"])).rejects.toThrow(
     "a cannot be renamed to b in one step: call it a again, or remove it from the inventory and run " +

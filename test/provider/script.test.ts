@@ -85,14 +85,16 @@ test("scripts keep their own output, facts, exit code and shell", () => {
   expect(answerOf(files, 2)?.stderr).toContain("Syntax error");
 });
 
-// Broken by: counting bytes after decoding them, which makes a longer character of a byte that is no UTF-8.
+// Broken by: counting bytes after decoding them, which makes a longer character of a byte that is
+// no UTF-8.
 test("bytes that are no UTF-8 garble neither their own value nor the next one", () => {
   const text = "printf 'caf\\351\\n' | factf got; fact next é";
   const files = read(converse(renderProbes([{ text }])));
   expect(answerOf(files, 0)?.facts).toEqual({ got: "caf\uFFFD\n", next: "é" });
 });
 
-// Broken by: reading into a shell variable, which drops them, so that a changed file looks unchanged.
+// Broken by: reading into a shell variable, which drops them, so that a changed file looks
+// unchanged.
 test("NUL bytes leave a trace", () => {
   const text = "printf 'a\\0b\\0' | factf got";
   const files = read(converse(renderProbes([{ text }])));
@@ -138,7 +140,8 @@ function limited(...texts: readonly string[]) {
   return texts.map((_, i) => answerOf(files, i));
 }
 
-// Broken by: waiting for a script that never ends; or sending its files, which grow meanwhile and garble the others'.
+// Broken by: waiting for a script that never ends; or sending its files, which grow meanwhile and
+// garble the others'.
 test("a read that hangs is stopped by the timeout, and the others keep their answers", () => {
   const [hung, other] = limited(
     "timeout 6 sh -c 'while sleep 0.001; do echo; done'; sleep 30",
@@ -214,7 +217,8 @@ test("other users work through sudo, without a password prompt", () => {
   expect(change("").command("pi")).toMatch(/^sudo -n sh -c '/);
 });
 
-// Broken by: quotes inside quotes, or a second line. login.test.ts asks the shells that this machine has.
+// Broken by: quotes inside quotes, or a second line. login.test.ts asks the shells that this
+// machine has.
 test("every login shell reads the command line alike", () => {
   for (const { command } of [probeCommand("it's", 5), change("it's")])
     expect(command("root")).toMatch(/^[\w -]+'[\w -]+"\$\([\w -]+\)"'[\w ]*$/);
@@ -252,7 +256,8 @@ test("a script that did not finish has no answer", () => {
   expect(() => parseFacts(Buffer.from("a x\n"))).toThrow("garbled at byte 0");
 });
 
-// Broken by: reading only a file's text, without checking who else may write it, or whether it is a link.
+// Broken by: reading only a file's text, without checking who else may write it, or whether it is a
+// link.
 test.each([
   ["as it was written", ":", ""],
   ["open to others", "chmod 0666 f", "# regular file, mode 0666, owner root:root\n"],

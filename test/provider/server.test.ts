@@ -39,7 +39,8 @@ test("Diff compares live inputs with declared ones", async () => {
   expect(await world.diff({ ...inputs, name: "m" }, inputs)).toEqual([["name", "update-replace"]]);
 });
 
-// Broken by: trusting a read that knew only the state's inputs, among which a failed run has left out what was missing then.
+// Broken by: trusting a read that knew only the state's inputs, among which a failed run has left
+// out what was missing then.
 test("what was missing when a run failed, and is there by now, is no difference", async () => {
   const world = new World();
   const machine: Record<string, number> = { a: 1 };
@@ -90,7 +91,8 @@ test("what a read keeps for the next one survives Check, and is never a differen
   expect(appliedDigest(onChange, noted)).toBe(appliedDigest(onChange, first));
 });
 
-// Broken by: comparing an input that the kind no longer has, or including it in the digest of what was applied.
+// Broken by: comparing an input that the kind no longer has, or including it in the digest of what
+// was applied.
 test("a silent input of a former version is never a difference", async () => {
   const world = new World();
   const former = { ...inputs, retries: 9 };
@@ -103,7 +105,8 @@ test("a silent input of a former version is never a difference", async () => {
   expect(read?.inputs).toEqual({ ...former, size: 2 });
 });
 
-// Broken by: using only the outputs of the read. One that is unknown at the moment would be a difference elsewhere.
+// Broken by: using only the outputs of the read. One that is unknown at the moment would be a
+// difference elsewhere.
 test("an output that a read does not return stays as it was", async () => {
   const world = new World();
   world.live = inputs;
@@ -116,7 +119,8 @@ test("an offline host shows no difference, since nothing could be done about it"
   expect(await new World().diff(inputs, offline)).toEqual([]);
 });
 
-// Broken by: changing what else is declared for it, or showing a difference that only its return can close.
+// Broken by: changing what else is declared for it, or showing a difference that only its return
+// can close.
 test("a host that is declared stopped can only be switched", async () => {
   const world = new World();
   const stopped = { ...inputs, size: 3, access: { ...access, offline: true, stopped: true } };
@@ -140,7 +144,8 @@ test("Read returns live inputs and outputs, and nothing for a missing object", a
   });
 });
 
-// Broken by: reading it anyway, which ends in a programming error, or deleting what its successor manages.
+// Broken by: reading it anyway, which ends in a programming error, or deleting what its successor
+// manages.
 test("a resource of another version of Croft is dropped from the state, its object left alone", async () => {
   const world = new World();
   world.live = { size: 9 };

@@ -1,6 +1,6 @@
 /**
- * How a read interprets a service that was started with other files, or whose binary somebody has replaced. That
- * systemd restarts it with the right ones is shown on hosts.
+ * How a read interprets a service that was started with other files, or whose binary somebody has
+ * replaced. That systemd restarts it with the right ones is shown on hosts.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -90,7 +90,8 @@ test.each([
   expect(liveService(answer, service)?.active).toBe(active);
 });
 
-// Broken by: ignoring the failure of `systemctl show`, so that the run would restart every service of the host.
+// Broken by: ignoring the failure of `systemctl show`, so that the run would restart every service
+// of the host.
 test("a systemd that does not answer is an error, and no stopped service", () => {
   const stderr = "Failed to get properties: Connection timed out\n";
   expect(() => liveService({ code: 0, stdout: "", stderr, facts: {} }, service)).toThrow(
@@ -103,7 +104,8 @@ test("a service that Croft has not started shows only that", () =>
     unit: "not started since its definition changed",
   }));
 
-// Broken by: treating a binary as replaced because its record is lost, or because somebody only touched it.
+// Broken by: treating a binary as replaced because its record is lost, or because somebody only
+// touched it.
 test("a binary is replaced if its content is not what was installed", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-installed-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -184,7 +186,8 @@ test("a folder in place of a unit's text makes way", async () => {
   );
 });
 
-// Broken by: looking only for the name that the service is declared by. systemd reads the drop-ins of its aliases as well.
+// Broken by: looking only for the name that the service is declared by. systemd reads the drop-ins
+// of its aliases as well.
 test.each(["/etc/systemd/system/timed.service.d", "/usr/local/lib/systemd/system/time.service.d"])(
   "a drop-in in %s",
   async (folder) => {

@@ -34,7 +34,8 @@ test("a script has what its function reaches through libraries, arguments and ar
   expect(execFileSync("sh", ["-uc", script]).toString()).toBe("hello you\nhello you\n3\n");
 });
 
-// Broken by: sending whole files, which makes every read longer, and equal reads of two kinds differ.
+// Broken by: sending whole files, which makes every read longer, and equal reads of two kinds
+// differ.
 test("a script has nothing else", () => {
   const step = 'step() {\n  # Not twice\n  greet=/etc/greet; ls --twice "$greet"\n}\n';
   expect(scriptsOf(". ./two.sh\n" + step, { WORD: "hello" })("step")).toBe(step + "step\n");

@@ -22,8 +22,8 @@ describe.runIf(has("sshd"))("a host behind a link with a round trip of 100 ms", 
     access = { ...sshd.access(), port: link.port };
   });
 
-  // Broken by: a round trip per read. SSH itself needs about eight turns to log in, and three to run a command:
-  // channel, start, answer. How bytes are split into packets may add one.
+  // Broken by: a round trip per read. SSH itself needs about eight turns to log in, and three to
+  // run a command: channel, start, answer. How bytes are split into packets may add one.
   test("answers forty reads at the cost of one", async () => {
     const { session } = openSession(sshd);
     const ask = (n: number) =>

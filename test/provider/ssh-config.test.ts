@@ -1,4 +1,7 @@
-/** OpenSSH's own client, agent and server. Not proved here: a password manager's agent, and a real FIDO device. */
+/**
+ * OpenSSH's own client, agent and server. Not proved here: a password manager's agent, and a real
+ * FIDO device.
+ */
 import { execFileSync, spawn } from "node:child_process";
 import { copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -3,7 +3,10 @@ import { StandInHost } from "../components/kubernetes/stand-in-host";
 import { scriptFrom } from "../support/scripts";
 import { access } from "./support/world";
 
-/** A unit whose process exits after it has been polled `polls` times; systemd restarts it if `restarts` is true. */
+/**
+ * A unit whose process exits after it has been polled `polls` times; systemd restarts it if
+ * `restarts` is true.
+ */
 const unit = (type: string, polls: number, restarts: boolean) => `
 case $*:$host in
   *is-active*)

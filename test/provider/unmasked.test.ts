@@ -11,8 +11,8 @@ const SYSTEMCTL = `systemctl() {
 }
 `;
 
-// Broken by: one command for both. The one for /etc leaves a mask in /run, with which the unit cannot start until the
-// next boot.
+// Broken by: one command for both. The one for /etc leaves a mask in /run, with which the unit
+// cannot start until the next boot.
 test.each([
   ["masked", "--quiet unmask -- a.service\n"],
   ["masked-runtime", "--quiet unmask --runtime -- a.service\n"],

@@ -1,7 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 
-/** A test file and the modules in test/ that it imports, directly or not. All paths are relative to the checkout. */
+/**
+ * A test file and the modules in test/ that it imports, directly or not. All paths are relative to
+ * the checkout.
+ */
 export function withHelpers(file: string, checkout = "."): string[] {
   const reached = new Set([file]);
   for (const path of reached) {

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { withHelpers } from "./helpers";
 
 /**
- * The hosts' scripts are written for Linux and its tools, so a test that starts a process or reads /proc counts. One that
- * does so only through the code under test says "Needs Linux" in a comment.
+ * The hosts' scripts are written for Linux and its tools, so a test that starts a process or reads
+ * /proc counts. One that does so only through the code under test says "Needs Linux" in a comment.
  */
 const sign = /"node:child_process"|"\/proc\/|Needs Linux/;
 

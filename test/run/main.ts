@@ -4,8 +4,9 @@ import { linters } from "./lint";
 import { lintSetup, ruff, testSetup } from "./setup";
 
 /**
- * `npm run test:integration`, and with the argument `--lint-only`, `npm run check`: sets up what it may, runs what it can, and ends with
- * what it has left out. Under CI, a failed set-up is an error, so that no landing passes by skipping.
+ * `npm run test:integration`, and with the argument `--lint-only`, `npm run check`: sets up what it
+ * may, runs what it can, and ends with what it has left out. Under CI, a failed set-up is an error,
+ * so that no landing passes by skipping.
  * @param args others are vitest's
  */
 async function main(args: readonly string[]): Promise<boolean> {

@@ -77,7 +77,8 @@ export async function ensurePackages(
     isInstalled(binary) ? [] : name,
   );
   await installPackages(missing, progress);
-  // The tests start servers of their own on the loopback interface. The packages' would open this machine to the network.
+  // The tests start servers of their own on the loopback interface. The packages' would open this
+  // machine to the network.
   for (const [name, unit] of Object.entries(servers))
     if (missing.includes(name))
       await run("sh", ["-c", `systemctl disable --now ${unit}`], { allowFailure: true });

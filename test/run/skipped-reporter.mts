@@ -1,7 +1,10 @@
 import { relative } from "node:path";
 import type { Reporter, TestModule } from "vitest/node";
 
-/** Ends a run with the tests that this machine could not run, by what they need. See test/support/prerequisites.ts. */
+/**
+ * Ends a run with the tests that this machine could not run, by what they need. See
+ * test/support/prerequisites.ts.
+ */
 export class SkippedReporter implements Reporter {
   /** @param withoutLinux the files that are not even loaded; see linux-only.ts */
   constructor(private readonly withoutLinux: readonly string[]) {}

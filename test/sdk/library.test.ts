@@ -1,6 +1,6 @@
 /**
- * `croft/sdk` as a project that `init` has written uses it, with the examples of docs/library.md. There is no engine here:
- * test/lab/applications/library-and-jobs.test.ts runs them on a site.
+ * `croft/sdk` as a project that `init` has written uses it, with the examples of docs/library.md.
+ * There is no engine here: test/lab/applications/library-and-jobs.test.ts runs them on a site.
  */
 import { spawnSync } from "node:child_process";
 import {
@@ -107,7 +107,9 @@ interface Declared {
   readonly inputs: Record<string, unknown>;
 }
 
-/** What some code declares under the mocks, and the keys of its value or the message of its error. */
+/**
+ * What some code declares under the mocks, and the keys of its value or the message of its error.
+ */
 function run(stack: string, code: string) {
   const program = `const { runtime } = require("@pulumi/pulumi"); const declared = [];
     const newResource = (one) => (declared.push(one), { id: one.name, state: one.inputs });

@@ -6,8 +6,9 @@ interface Rules {
 }
 
 /**
- * The two files for `promtool test rules tests.yml`, about the alerts that all sites have. promtool compares every annotation,
- * so the rules lose each description without a template: a test could only copy it.
+ * The two files for `promtool test rules tests.yml`, about the alerts that all sites have. promtool
+ * compares every annotation, so the rules lose each description without a template: a test could
+ * only copy it.
  */
 export function commonAlertTests(rules: string): Record<"rules.yml" | "tests.yml", string> {
   const parsed = parse(rules) as Rules;

@@ -5,7 +5,10 @@ import type { ArtifactSources } from "../../artifacts/resolve";
 import { versionsOf } from "../../artifacts/stated";
 import { smallSite } from "./site";
 
-/** The whole catalogue for the versions that a site states, with a different hash for each row, from a mirror. */
+/**
+ * The whole catalogue for the versions that a site states, with a different hash for each row, from
+ * a mirror.
+ */
 export function everyArtifact(
   site: Parameters<typeof versionsOf>[0] = smallSite(),
 ): ArtifactSources {

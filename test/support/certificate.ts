@@ -7,7 +7,10 @@ export interface Certified {
   readonly key: string;
 }
 
-/** One element of DER. Node.js cannot issue certificates, and the libraries that can are asynchronous. */
+/**
+ * One element of DER. Node.js cannot issue certificates, and the libraries that can are
+ * asynchronous.
+ */
 function der(tag: number, ...parts: readonly (Buffer | string)[]): Buffer {
   const body = Buffer.concat(parts.map((part) => Buffer.from(part)));
   const { length } = body;
@@ -23,7 +26,10 @@ const [commonName, subjectAltName, ecdsaWithSha256] = [
   oid("2a8648ce3d040302"),
 ];
 
-/** A certificate that has signed itself, whose life begins and ends this many days from now. @see RFC 5280, section 4.1 */
+/**
+ * A certificate that has signed itself, whose life begins and ends this many days from now.
+ * @see RFC 5280, section 4.1
+ */
 export function certifiedFor(hostname: string, begin: number, end: number): Certified {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "prime256v1" });
   const day = (days: number) =>

@@ -97,7 +97,9 @@ export class EngineProject {
     });
   }
 
-  /** Steps of a plain preview that change something. @throws Error with the CLI's output if it fails */
+  /**
+   * Steps of a plain preview that change something. @throws Error with the CLI's output if it fails
+   */
   async preview(variables: NodeJS.ProcessEnv = {}): Promise<Step[]> {
     const words = ["preview", "--json", "--non-interactive"];
     const { steps } = JSON.parse((await this.succeed(words, variables)).stdout) as {
@@ -141,7 +143,8 @@ export class EngineProject {
 /**
  * A project that uses the croft provider, in its own environment.
  *
- * @param program text of index.js; `compiled("provider/kinds/file/resource")` requires a module of the build
+ * @param program text of index.js; `compiled("provider/kinds/file/resource")` requires a module of
+ * the build
  * @param plugin folder with the executable pulumi-resource-croft
  */
 export function croftProject(
@@ -162,8 +165,9 @@ export function croftProject(
 }
 
 /**
- * A project that uses the lab's stand-ins for other providers, and Croft's own, in the caller's environment. It has the
- * product's options for the engine, since these providers read nothing by themselves.
+ * A project that uses the lab's stand-ins for other providers, and Croft's own, in the caller's
+ * environment. It has the product's options for the engine, since these providers read nothing by
+ * themselves.
  *
  * @param program text of index.js
  */

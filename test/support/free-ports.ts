@@ -2,9 +2,9 @@ import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
 
 /**
- * Different ports of the loopback interface that are free now, below the range from which the kernel assigns ports. A
- * server that is off for a while finds its port still free, and a client that connects meanwhile is not connected to itself,
- * which can happen in that range.
+ * Different ports of the loopback interface that are free now, below the range from which the
+ * kernel assigns ports. A server that is off for a while finds its port still free, and a client
+ * that connects meanwhile is not connected to itself, which can happen in that range.
  * @see ip-sysctl of Linux, ip_local_port_range
  */
 export async function freePorts(count: number): Promise<number[]> {

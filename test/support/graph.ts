@@ -6,8 +6,8 @@ import type { Recorded } from "./record";
 const label = (r: Recorded) => `${r.type} ${r.name}`;
 
 /**
- * Everything that each resource waits for, directly or indirectly. Waiting for a component means waiting for its
- * children.
+ * Everything that each resource waits for, directly or indirectly. Waiting for a component means
+ * waiting for its children.
  * @throws Error if resources wait for each other in a cycle
  */
 export function ancestors(resources: readonly Recorded[]): Map<string, ReadonlySet<string>> {
@@ -61,7 +61,9 @@ export function canonical(resources: readonly Recorded[]): unknown[] {
     .sort((a, b) => (`${a.type} ${a.name}` < `${b.type} ${b.name}` ? -1 : 1));
 }
 
-/** What turns one graph into another: resources, and changed inputs and edges of those that stay. */
+/**
+ * What turns one graph into another: resources, and changed inputs and edges of those that stay.
+ */
 export function difference(before: readonly Recorded[], after: readonly Recorded[]) {
   const olds = new Map(before.map((r) => [label(r), r]));
   const news = new Map(after.map((r) => [label(r), r]));
@@ -89,7 +91,10 @@ export function difference(before: readonly Recorded[], after: readonly Recorded
   };
 }
 
-/** Inputs with a part for each host differ by paths, as in a preview, and not by how hosts are reached. */
+/**
+ * Inputs with a part for each host differ by paths, as in a preview, and not by how hosts are
+ * reached.
+ */
 function partsThatDiffer(old: Recorded, now: Recorded): string[] {
   const parts = ({ inputs }: Recorded) => ({ hosts: withoutAccess(inputs["hosts"]) });
   return [...detailedDiff(parts(old), parts(now)).keys()];

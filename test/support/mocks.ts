@@ -1,8 +1,8 @@
 import { createHash, createPrivateKey, createPublicKey, generateKeyPairSync } from "node:crypto";
 
 /**
- * Outputs of resources from other providers, realistic enough for whatever the program derives from them. The same name
- * gives the same key, so that two recordings can be compared.
+ * Outputs of resources from other providers, realistic enough for whatever the program derives from
+ * them. The same name gives the same key, so that two recordings can be compared.
  */
 export function mockedOutputs(
   type: string,

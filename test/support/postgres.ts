@@ -1,4 +1,7 @@
-/** Real servers of PostgreSQL 14 and 18, from conda-forge. Debian has only one major version at a time. */
+/**
+ * Real servers of PostgreSQL 14 and 18, from conda-forge. Debian has only one major version at a
+ * time.
+ */
 import { existsSync, readFileSync, renameSync } from "node:fs";
 import { join } from "node:path";
 import { condaPackages } from "../../lab/mirror/images/applications/downloads";

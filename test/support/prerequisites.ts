@@ -63,8 +63,8 @@ const prerequisites = {
 } satisfies Record<string, readonly [string, () => boolean]>;
 
 /**
- * The condition for `runIf`. For each prerequisite that is missing, it adds a skipped test with the title "needs: ...", from
- * which test/run/skipped-reporter.mts takes the reason.
+ * The condition for `runIf`. For each prerequisite that is missing, it adds a skipped test with the
+ * title "needs: ...", from which test/run/skipped-reporter.mts takes the reason.
  */
 export function has(...names: readonly (keyof typeof prerequisites)[]): boolean {
   const missing = names.map((name) => prerequisites[name]).filter(([, isThere]) => !isThere());

@@ -11,7 +11,10 @@ import { ensurePackages } from "../run/setup";
 import { type Certified, certifiedFor } from "./certificate";
 import { freePorts } from "./free-ports";
 
-/** The registry's only user. The password has characters that need quoting in a shell, in JSON and in a URL. */
+/**
+ * The registry's only user. The password has characters that need quoting in a shell, in JSON and
+ * in a URL.
+ */
 export const login = { username: "owner", password: 'Open:"Se$ame" & more' };
 
 /** One platform of an image. */
@@ -47,8 +50,8 @@ function tokenFor({ certificate, key }: Certified, repository: string, actions: 
 }
 
 /**
- * Debian's docker-registry with token authentication. The token server is simulated, by its specification: everybody may pull
- * from `public/`, and only `login` from elsewhere.
+ * Debian's docker-registry with token authentication. The token server is simulated, by its
+ * specification: everybody may pull from `public/`, and only `login` from elsewhere.
  */
 export class PrivateRegistry {
   private constructor(

@@ -1,7 +1,10 @@
 import { type ChildProcess, execFileSync } from "node:child_process";
 import { once } from "node:events";
 
-/** Ends a process and its descendants at once, as a power cut would. Pulumi's plugins have process groups of their own. */
+/**
+ * Ends a process and its descendants at once, as a power cut would. Pulumi's plugins have process
+ * groups of their own.
+ */
 export async function killTree(root: ChildProcess): Promise<void> {
   const ended = once(root, "exit");
   const parents = execFileSync("ps", ["-e", "-o", "pid=,ppid="], { encoding: "utf8" })

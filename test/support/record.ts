@@ -1,6 +1,7 @@
 /**
- * Records what a program asks the engine for: every registration with its parent, its edges and its inputs as sent.
- * There is no engine behind it, so it proves nothing about replacement, order of execution or deletion.
+ * Records what a program asks the engine for: every registration with its parent, its edges and its
+ * inputs as sent. There is no engine behind it, so it proves nothing about replacement, order of
+ * execution or deletion.
  */
 import * as pulumi from "@pulumi/pulumi";
 import { MockMonitor } from "@pulumi/pulumi/runtime/mocks";
@@ -84,7 +85,9 @@ class RecordingMonitor extends MockMonitor {
     });
   }
 
-  /** The SDK's mocks claim to support such hooks, and lack these two methods. None is ever called. */
+  /**
+   * The SDK's mocks claim to support such hooks, and lack these two methods. None is ever called.
+   */
   registerErrorHook(_request: unknown, callback: (error: null) => void): void {
     callback(null);
   }
@@ -127,8 +130,10 @@ function unwrap(value: unknown, path: string, secrets: string[]): unknown {
 
 /**
  * Runs a program under mocks. Its return value, if any, becomes the stack's outputs.
- * @param missing type of resources that do not exist yet, as in a preview; with "all", no output is known. @default all exist
- * @throws what the program throws; a call (invoke) that no mock answers; two resources of one type and name
+ * @param missing type of resources that do not exist yet, as in a preview; with "all", no output is
+ * known. @default all exist
+ * @throws what the program throws; a call (invoke) that no mock answers; two resources of one type
+ * and name
  */
 export async function record(
   program: () => unknown,
@@ -158,7 +163,8 @@ export async function record(
   settings.setMockOptions(monitor, "croft", stack, preview);
   let outputs: Record<string, unknown> = {};
   const secretOutputs: string[] = [];
-  // The SDK takes a stack trace of every promise, and vitest's formatter would map each one to the sources.
+  // The SDK takes a stack trace of every promise, and vitest's formatter would map each one to the
+  // sources.
   const { prepareStackTrace, stackTraceLimit } = Error;
   Object.assign(Error, { prepareStackTrace: String, stackTraceLimit: 0 });
   await pulumi.runtime.runInPulumiStack(async () => {

@@ -1,6 +1,7 @@
 /**
- * Prints the branches that Renovate would push, which its local platform stops short of making. It runs on Node.js 24 in the project,
- * and passes the report of such a run to Renovate's own code. Arguments: Renovate's folder, and the report's path.
+ * Prints the branches that Renovate would push, which its local platform stops short of making. It
+ * runs on Node.js 24 in the project, and passes the report of such a run to Renovate's own code.
+ * Arguments: Renovate's folder, and the report's path.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,7 @@
-/** The real Renovate. It needs Node.js 24, which comes from conda-forge, so that the tests themselves can run on Node.js 20. */
+/**
+ * The real Renovate. It needs Node.js 24, which comes from conda-forge, so that the tests
+ * themselves can run on Node.js 20.
+ */
 import { copyFileSync, existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -7,7 +7,8 @@ import { shellScripts } from "../../provider/shell-file";
 const constants = { ...nodeConstants, ...backupConstants, STAMP, WIREGUARD_INTERFACE: "wg0" };
 
 /**
- * A script that calls single functions of a file. One that `command` defines takes the place of the file's.
+ * A script that calls single functions of a file. One that `command` defines takes the place of the
+ * file's.
  * @param file from the project's folder
  */
 export function scriptFrom(file: string, command: string): string {

@@ -37,7 +37,10 @@ export class VersionsProject {
     sha256: "0".repeat(64),
   }));
 
-  /** @param releases the text below `releases:` @param rows of the lock file, beside those of the platform */
+  /**
+   * @param releases the text below `releases:`
+   * @param rows of the lock file, beside those of the platform
+   */
   constructor(releases: string, rows: readonly LockRow[] = []) {
     const cwd = process.cwd();
     onTestFinished(() => {

@@ -24,10 +24,16 @@ export interface HostUnitArgs {
     readonly text?: pulumi.Input<string>;
     /** They are written first, and a change of one restarts the unit. @default none */
     readonly restartOn?: readonly HostFile[];
-    /** Whether it runs, and starts at boot. Write false for a service that a timer starts. @default true */
+    /**
+     * Whether it runs, and starts at boot. Write false for a service that a timer starts.
+     * @default true
+     */
     readonly running?: boolean;
 }
-/** A systemd unit on a host. It has no drop-ins, and is stopped and disabled when its resource is deleted. */
+/**
+ * A systemd unit on a host. It has no drop-ins, and is stopped and disabled when its resource is
+ * deleted.
+ */
 export declare class HostUnit extends pulumi.CustomResource {
     constructor(name: string, args: HostUnitArgs, opts?: pulumi.CustomResourceOptions);
 }
@@ -37,7 +43,10 @@ export interface HostPackagesArgs {
     /** Names in the host's own apt sources. */
     readonly packages: readonly string[];
 }
-/** Debian packages on a host, without recommended ones. They stay installed when their resource is deleted. */
+/**
+ * Debian packages on a host, without recommended ones. They stay installed when their resource is
+ * deleted.
+ */
 export declare class HostPackages extends pulumi.CustomResource {
     constructor(name: string, args: HostPackagesArgs, opts?: pulumi.CustomResourceOptions);
 }

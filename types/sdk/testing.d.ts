@@ -5,7 +5,10 @@ export interface Declared {
     readonly resources: readonly DeclaredResource[];
     /** By name. */
     readonly releases: Readonly<Record<string, DeclaredRelease>>;
-    /** What is open to the internet, as in the stack's output, and the program's own Ingresses that are. */
+    /**
+     * What is open to the internet, as in the stack's output, and the program's own Ingresses that
+     * are.
+     */
     readonly exposure: Exposure;
 }
 export interface DeclaredResource {
@@ -25,7 +28,10 @@ export interface DeclaredRelease {
 export interface DeclaredVolume {
     /** The name of its claim, or its `path`. */
     readonly name: string;
-    /** With "folder" it is in the backup of a host, with "none" it needs no backup, and with "uncovered" it has none. */
+    /**
+     * With "folder" it is in the backup of a host, with "none" it needs no backup, and with
+     * "uncovered" it has none.
+     */
     readonly backup: "paused" | "stopped" | "live" | "folder" | "none" | "uncovered";
 }
 export interface DeclaredWebApp {
@@ -35,8 +41,9 @@ export interface DeclaredWebApp {
     readonly login: boolean;
 }
 /**
- * Runs the project's program for a stack under Pulumi's mocks, in a process of its own. It contacts no host, and needs neither the
- * Pulumi CLI nor a passphrase: each secret of the stack has a made-up value.
+ * Runs the project's program for a stack under Pulumi's mocks, in a process of its own. It contacts
+ * no host, and needs neither the Pulumi CLI nor a passphrase: each secret of the stack has a
+ * made-up value.
  *
  * @example
  * const { exposure } = await runProgram("home");

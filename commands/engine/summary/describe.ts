@@ -83,7 +83,10 @@ function shown(value: unknown): string {
   return JSON.stringify(value, (_, inner: unknown) => (isHidden(inner) ? shown(inner) : inner));
 }
 
-/** The live and the declared value. Croft's kinds have the live one in their inputs, and other plugins in their outputs. */
+/**
+ * The live and the declared value. Croft's kinds have the live one in their inputs, and other
+ * plugins in their outputs.
+ */
 function sidesOf({ live, outputs, inputs }: Step, path: string): [unknown, unknown] {
   const keys = keysOfPath(path);
   const declared = valueIn(inputs, keys);
@@ -131,7 +134,10 @@ const differingLines = (live: string, declared: string) =>
 const maxFields = 4;
 const maxCharacters = 40;
 
-/** " (version v1.36.2 -> v1.36.8, configuration)" for what an edit changes; empty if that is nothing. */
+/**
+ * " (version v1.36.2 -> v1.36.8, configuration)" for what an edit changes; empty if that is
+ * nothing.
+ */
 function describeEdits(step: Step, describer: Describer<Properties>): string {
   const edits = step.paths
     .filter((path) => !step.drifted.includes(path) && !isInternal(describer, path))

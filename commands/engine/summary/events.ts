@@ -1,4 +1,6 @@
-/** Turns the events of a preview into steps. The engine replaces secrets before it writes an event. */
+/**
+ * Turns the events of a preview into steps. The engine replaces secrets before it writes an event.
+ */
 import type {
   DiagnosticEvent,
   EngineEvent,
@@ -59,7 +61,10 @@ export const ignored: readonly OpType[] = [
 export const pathsOf = ({ detailedDiff, diffs }: StepEventMetadata) =>
   (detailedDiff ? Object.keys(detailedDiff) : [...(diffs ?? [])]).sort();
 
-/** Whether it is a resource of Croft's provider, whose messages of the severity "info" are notes about the step. */
+/**
+ * Whether it is a resource of Croft's provider, whose messages of the severity "info" are notes
+ * about the step.
+ */
 export const isOfKind = (step: StepEventMetadata) =>
   step.type.startsWith("croft:") && (step.new ?? step.old)?.custom === true;
 
@@ -113,7 +118,8 @@ export function stepOf(
   const { op, urn, type, old } = metadata;
   const state = metadata.new ?? old;
   const paths = pathsOf(metadata);
-  // A failed run has written the drift into the state, so the refresh finds none, and only the provider names it.
+  // A failed run has written the drift into the state, so the refresh finds none, and only the
+  // provider names it.
   const drift = [...(refreshed ?? []), ...notes.flatMap(driftedPaths)];
   return {
     op,

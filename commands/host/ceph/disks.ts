@@ -33,7 +33,10 @@ function obstacleOf(path: string, disk: DiskFacts, { declared, osds }: DiskSitua
     : `${path} holds an OSD of this host, so it needs the path that the inventory has for it`;
 }
 
-/** The named disks, or else the declared ones if the machine has them all. Any other choice is confirmed. @throws UsageError */
+/**
+ * The named disks, or else the declared ones if the machine has them all. Any other choice is
+ * confirmed. @throws UsageError
+ */
 export async function chooseDisks(
   situation: DiskSituation,
   dialogue: Dialogue,

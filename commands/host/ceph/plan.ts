@@ -48,7 +48,10 @@ export const noQuorum = (site: Site, fsid: string): string =>
   'lost and one is left, follow "Most control planes are lost" in docs/recovery.md first. ' +
   `${startingAnew(site)} On a host that you keep, run \`cephadm rm-cluster --force --fsid ${fsid}\` instead.`;
 
-/** Why new disks would not bring all data back; undefined if Ceph has a copy of everything. @param keptOsds as in `CephPlan` */
+/**
+ * Why new disks would not bring all data back; undefined if Ceph has a copy of everything.
+ * @param keptOsds as in `CephPlan`
+ */
 export function lostDataFault(
   site: Site,
   facts: Pick<ClusterFacts, "osds" | "pools" | "inactive">,

@@ -29,7 +29,10 @@ export async function abandonMounts({ formers }: Replacement, { site, session, s
   }
 }
 
-/** Keeps the former machines from the CephFS, so that their pods start elsewhere, and takes their OSDs out. */
+/**
+ * Keeps the former machines from the CephFS, so that their pods start elsewhere, and takes their
+ * OSDs out.
+ */
 export async function fenceFormers(
   { formers, dead, running, ceph }: Replacement,
   { site: declared, session, say }: SiteContext,
@@ -48,7 +51,8 @@ export async function fenceFormers(
   );
   say(`Fencing the former ${names.join(" and ")}.`);
   await markReplaced(session, members, names, ceph.keptOsds);
-  // A fence needs the API and the CephFS. Without them, no pod could move, and the new keys of the mesh cut the machine off.
+  // A fence needs the API and the CephFS. Without them, no pod could move, and the new keys of the
+  // mesh cut the machine off.
   if (replacesCluster(site, formers)) return;
   const serves = await until(
     session,

@@ -75,7 +75,10 @@ export async function surveyCeph(
   return { ceph: { isNew: false, keptOsds }, disks };
 }
 
-/** @param running those of the leaving machines that answer @throws UsageError unless Ceph says that they may stop */
+/**
+ * @param running those of the leaving machines that answer
+ * @throws UsageError unless Ceph says that they may stop
+ */
 export async function requireSpare(
   site: Site,
   leaving: readonly string[],

@@ -7,7 +7,10 @@ import { noServices, type Parsed, parseFile } from "./parse";
 import type { ComposeFile } from "./service";
 import { gapsIn, interpolate, parseEnv, type Variables } from "./variables";
 
-/** A Compose file with its variables interpolated, and with `include`, `extends` and the override file merged in. */
+/**
+ * A Compose file with its variables interpolated, and with `include`, `extends` and the override
+ * file merged in.
+ */
 export interface Project extends Pick<Parsed, "file" | "fault"> {
   /** Empty if Compose would use the folder's name. */
   readonly name: string;
@@ -58,7 +61,9 @@ export function loadProject(path: string, readPath: ReadPath, envFile?: string):
   };
 }
 
-/** The main file with its override file, or one entry of `include`. All paths are the workstation's. */
+/**
+ * The main file with its override file, or one entry of `include`. All paths are the workstation's.
+ */
 interface Part {
   /** Each overrides those before it. */
   readonly paths: readonly string[];
@@ -99,7 +104,8 @@ class Loader {
       return this.includedBy(parsed, chain).reduce(
         (own, included) => {
           const both = merged(included, own);
-          // Its own services stay first, since the first of equally likely ones becomes the web app.
+          // Its own services stay first, since the first of equally likely ones becomes the web
+          // app.
           return { ...both, services: { ...own.services, ...both.services } };
         },
         withExtended(parsed, read),
@@ -132,7 +138,10 @@ class Loader {
     return envFiles.length === 0 && this.readPath(usual)?.isFolder === false ? [usual] : envFiles;
   }
 
-  /** Those of an including file win. The workstation's environment is ignored: it is not the old machine's. */
+  /**
+   * Those of an including file win. The workstation's environment is ignored: it is not the old
+   * machine's.
+   */
   private variablesOf(chain: readonly Part[]): Variables {
     // These two refer to paths on the old machine, where Compose ran in the main file's folder.
     const places = new Map([

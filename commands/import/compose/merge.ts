@@ -80,7 +80,10 @@ export function rebasedFile(file: ComposeFile, folder: string): ComposeFile {
   };
 }
 
-/** Mappings are merged and lists concatenated, but a command is replaced, and so is a mount with the same target. */
+/**
+ * Mappings are merged and lists concatenated, but a command is replaced, and so is a mount with the
+ * same target.
+ */
 export function merged<Value>(base: Value, over: Value, field = ""): Value {
   if (Array.isArray(base) && Array.isArray(over) && !/^(command|entrypoint|test)$/.test(field)) {
     const key = (entry: unknown) =>

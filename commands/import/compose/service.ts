@@ -31,7 +31,10 @@ const byName = <Entry extends z.ZodType>(entry: Entry) =>
     z.record(z.string(), entry.nullable()),
   );
 
-/** Splits as a shell does, and expands nothing. The package `shlex` keeps the backslash of "\$a", and drops a $ before a quote. */
+/**
+ * Splits as a shell does, and expands nothing. The package `shlex` keeps the backslash of "\$a",
+ * and drops a $ before a quote.
+ */
 function shellSplit(line: string): string[] {
   const part = /'([^']*)'|"((?:\\.|[^"\\])*)"|\\(.)/gs;
   return (line.match(new RegExp(`(?:${part.source}|\\S)+`, "gs")) ?? []).map((arg) =>
@@ -90,7 +93,10 @@ const port = z
   .transform((written) => parsePorts(withoutGaps(written)));
 const ports = z.array(port).transform((all) => all.flat());
 
-/** "128Mi" for "128m" or a number of bytes, rounded up. Undefined for 0, and for anything that is not a size. */
+/**
+ * "128Mi" for "128m" or a number of bytes, rounded up. Undefined for 0, and for anything that is
+ * not a size.
+ */
 export function sizeOf(written = ""): string | undefined {
   const [, number, unit = ""] = /^([\d.]+) ?([kmg])?i?b?$/.exec(written.toLowerCase()) ?? [];
   const mebibytes = Math.ceil(Number(number) * 1024 ** (["", "k", "m", "g"].indexOf(unit) - 2));
@@ -149,7 +155,10 @@ const cores = text
   );
 const limits = z.looseObject({ memory: size, cpus: cores }).partial();
 
-/** The fields that the import reads. Each description is an example, shown in the error for an invalid value. */
+/**
+ * The fields that the import reads. Each description is an example, shown in the error for an
+ * invalid value.
+ */
 export const serviceFields = {
   image: text.describe("mariadb:11.8"),
   build: build.describe("./app"),

@@ -1,7 +1,10 @@
 /** Values by name. */
 export type Variables = ReadonlyMap<string, string>;
 
-/** Marks an unset variable (a "gap") by putting its name between two NULs, since each field treats it differently. */
+/**
+ * Marks an unset variable (a "gap") by putting its name between two NULs, since each field treats
+ * it differently.
+ */
 export const unset = (name: string) => `\0${name}\0`;
 const gap = /\0([^\0]*)\0/g;
 

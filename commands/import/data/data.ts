@@ -30,7 +30,8 @@ export interface DataArgs {
 }
 
 /**
- * Mirrors a folder of the old machine into a release's volume. All validation happens before the release is stopped.
+ * Mirrors a folder of the old machine into a release's volume. All validation happens before the
+ * release is stopped.
  * @returns whether the volume now has the data
  * @throws UsageError
  */
@@ -118,7 +119,8 @@ async function importInto(
       leased.beginChange();
       return copy(route, context);
     });
-    // This is no failure, and gets little time, since the release may need the data of its other volumes first.
+    // This is no failure, and gets little time, since the release may need the data of its other
+    // volumes first.
     const problem = await leased.awaitReady(60);
     if (problem !== undefined) say(`${release.name}: the data are copied, but ${problem}.`);
     return true;
@@ -127,7 +129,10 @@ async function importInto(
   }
 }
 
-/** Sizes are in bytes, and symlinks are resolved. `identity` and `source` describe the source path on this host. */
+/**
+ * Sizes are in bytes, and symlinks are resolved. `identity` and `source` describe the source path
+ * on this host.
+ */
 async function inspectTarget(place: Place, source: Source, context: SiteContext) {
   const { host, folder, mountPoint = "" } = place;
   const vars = { folder, source: source.folder, mount_point: mountPoint };

@@ -81,7 +81,10 @@ export class Losses {
   /** Some of their names. */
   readonly first: string[] = [];
 
-  /** @param line a line of rsync's output @returns whether it has the format `--out-format='%i %l %n'` */
+  /**
+   * @param line a line of rsync's output
+   * @returns whether it has the format `--out-format='%i %l %n'`
+   */
   take(line: string): boolean {
     const [, change, bytes, name = ""] = /^([*>ch.].{10}) (\d+) (.*)/.exec(line) ?? [];
     if (change === undefined) return false;

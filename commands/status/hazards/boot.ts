@@ -15,7 +15,10 @@ export function goneDisks({ host, facts }: Seen): Hazard[] {
     }));
 }
 
-/** The kernel hands out letters in the order in which disks answer. A single disk always gets the same. */
+/**
+ * The kernel hands out letters in the order in which disks answer. A single disk always gets the
+ * same.
+ */
 export function letteredDisks({ host, facts }: Seen): Hazard[] {
   const disks = new Set(words(facts["devices"]).filter((path) => /^\/dev\/sd[a-z]$/.test(path)));
   if (disks.size < 2) return [];
@@ -115,7 +118,10 @@ function fstabOf(facts: Seen["facts"]) {
 
 const TAG = /^((?:PART)?(?:UUID|LABEL))=["']?(.*?)["']?$/;
 
-/** Whether it names a device that is not there. Like systemd, this goes by udev's links, which write a blank as `\x20`. */
+/**
+ * Whether it names a device that is not there. Like systemd, this goes by udev's links, which write
+ * a blank as `\x20`.
+ */
 function isGone(source: string, facts: Seen["facts"]): boolean {
   const devices = words(facts["devices"]);
   const [, tag, value] = TAG.exec(unescaped(source)) ?? [];

@@ -23,7 +23,10 @@ export function alertmanagerOf(host: Host): string {
   return `http://${inMesh(host, ports.alertmanager)}`;
 }
 
-/** Labels of an alert that nobody can have meant. What silences it silences all, but for those that it names as exceptions. */
+/**
+ * Labels of an alert that nobody can have meant. What silences it silences all, but for those that
+ * it names as exceptions.
+ */
 const UNHEARD_OF: Readonly<Record<string, string>> = {
   alertname: "Qzx",
   instance: "qzx",

@@ -19,7 +19,10 @@ export function sharedMachineIds(all: readonly Seen[]): Hazard[] {
 /** Roles whose hosts stand in for each other. */
 const REDUNDANT: readonly Role[] = ["control-plane", "storage", "load-balancer"];
 
-/** A new kernel reaches all hosts on the same day. With "now", they restart within the hour in which apt's timer runs. */
+/**
+ * A new kernel reaches all hosts on the same day. With "now", they restart within the hour in which
+ * apt's timer runs.
+ */
 export function jointRestarts(all: readonly Seen[]): Hazard[] {
   return sharing(all, ({ facts }) => facts["restarts_at"]).flatMap(([at, hosts]) => {
     const roles = REDUNDANT.filter(
@@ -53,8 +56,8 @@ export function twoLeases({ host, facts }: Seen): Hazard[] {
 const WARNING_DAYS = 45;
 
 /**
- * Passwords age even where nobody types them, and nothing warns a client that logs in by key. A day that has passed
- * evidently does not count on this host, which has accepted the login.
+ * Passwords age even where nobody types them, and nothing warns a client that logs in by key. A day
+ * that has passed evidently does not count on this host, which has accepted the login.
  */
 export function endingLogin({ host, facts }: Seen, now: Date): Hazard[] {
   const [changed = NaN, maximum = NaN, end = NaN] = (facts["ageing"] ?? "")

@@ -27,8 +27,8 @@ export interface BuildsArgs {
 /**
  * The images of containers with `build`. Packages and configuration are installed by ManagedHost.
  *
- * Creates: BuildKit's binaries and a registry's service on each builder; the BuiltImages of each release; with
- * `removeOldAfter`, the KeptImages of each builder.
+ * Creates: BuildKit's binaries and a registry's service on each builder; the BuiltImages of each
+ * release; with `removeOldAfter`, the KeptImages of each builder.
  *
  * Delete stops the registries, and removes their images, BuildKit and its cache.
  */
@@ -59,7 +59,8 @@ export class Builds extends pulumi.ComponentResource {
     this.images = new Map(
       [...new Set(plans.map(({ release }) => release))].map((release) => [
         release,
-        // It has the name of the release's other resources, so that a run that targets those builds too.
+        // It has the name of the release's other resources, so that a run that targets those builds
+        // too.
         new BuiltImages(
           `releases-${release}`,
           { ...inputsOf(site, plans, release), mirror: artifacts.mirror?.registry ?? "" },
@@ -77,7 +78,8 @@ export class Builds extends pulumi.ComponentResource {
   }
 
   /**
-   * Removes old images only once the releases run the new ones. However many upgrades fail, the last image that worked stays.
+   * Removes old images only once the releases run the new ones. However many upgrades fail, the
+   * last image that worked stays.
    * @param releases what has succeeded once a release works, by its name
    */
   removeOldAfter(releases: ReadonlyMap<string, readonly pulumi.Resource[]>): void {

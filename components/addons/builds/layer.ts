@@ -10,8 +10,8 @@ import { buildsSection } from "./schema";
 import { buildsFindings, buildsListeners } from "./validate";
 
 /**
- * The package would start a registry of its own on all addresses. A preset counts only at the first installation, so a
- * registry that the owner already runs is left alone.
+ * The package would start a registry of its own on all addresses. A preset counts only at the first
+ * installation, so a registry that the owner already runs is left alone.
  * @see systemd.preset(5), deb-systemd-helper(1p)
  */
 const withoutPackagedRegistry = {

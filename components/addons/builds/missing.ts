@@ -7,7 +7,8 @@ import { tagsOn } from "./live/registry";
 import { buildersOf, planImages } from "./plan";
 
 /**
- * The builds that a command needs and a builder lacks, as "node1 does not have IMAGE". Offline builders are not asked.
+ * The builds that a command needs and a builder lacks, as "node1 does not have IMAGE". Offline
+ * builders are not asked.
  * @param images a release's image references, by container
  */
 export async function missingBuilds(

@@ -29,8 +29,8 @@ export function planImages(site: Site, sources?: ArtifactSources): ImagePlan[] {
 }
 
 /**
- * The worker that builds and serves the images for a node. Its state plays no part, since the images that a rollback needs
- * would not move with the choice.
+ * The worker that builds and serves the images for a node. Its state plays no part, since the
+ * images that a rollback needs would not move with the choice.
  */
 export function builderFor(site: Site, { architecture }: Host): Host {
   const workers = withRole(site, "worker").filter((host) => host.architecture === architecture);

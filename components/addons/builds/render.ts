@@ -9,8 +9,8 @@ export const registryHostsPath = `/etc/containerd/certs.d/${builtRegistry}/hosts
 const addressOf = ({ meshAddress }: Host) => `${bracketed(meshAddress)}:${registryPort}`;
 
 /**
- * The registry that nodes pull from. It accepts no push from anybody, so it needs no login. It has no cache, since other
- * processes change its storage.
+ * The registry that nodes pull from. It accepts no push from anybody, so it needs no login. It has
+ * no cache, since other processes change its storage.
  * @see distribution, "Configuring a registry", section `maintenance`
  */
 export function renderRegistry(builder: Host): string {
@@ -31,8 +31,8 @@ http:
 }
 
 /**
- * The unit restarts without limit, since the mesh's address appears late at boot. Linux accepts packets for that address on
- * every interface, so the unit also filters by sender.
+ * The unit restarts without limit, since the mesh's address appears late at boot. Linux accepts
+ * packets for that address on every interface, so the unit also filters by sender.
  */
 export function renderRegistryUnit({ mesh }: Site): string {
   return `[Unit]
@@ -53,7 +53,10 @@ WantedBy=multi-user.target
 `;
 }
 
-/** Where a node's containerd finds built images. The mesh encrypts the connection. @see containerd docs/hosts.md */
+/**
+ * Where a node's containerd finds built images. The mesh encrypts the connection.
+ * @see containerd docs/hosts.md
+ */
 export function renderRegistryHosts(builder: Host): string {
   return `server = "http://${addressOf(builder)}"
 capabilities = ["pull", "resolve"]

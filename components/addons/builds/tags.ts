@@ -4,8 +4,8 @@ import type { Container } from "../../releases/containers/containers";
 import { ContextError, readContext } from "./live/context";
 
 /**
- * Gives each image that is built the tag of its context's present content. Everything after this can treat a changed
- * context like any other new image.
+ * Gives each image that is built the tag of its context's present content. Everything after this
+ * can treat a changed context like any other new image.
  *
  * @param project the folder that contexts are relative to
  * @returns with a fault for each context that cannot be built

@@ -16,7 +16,10 @@ export function forwardingLines({ domains, servers }: Forwarding): string[] {
   return [`${zones.join(" ")} {`, "    cache 30", `    forward . ${servers.join(" ")}`, "}"];
 }
 
-/** The servers that a Corefile forwards a domain's queries to: those of its own block, or else of the root's. */
+/**
+ * The servers that a Corefile forwards a domain's queries to: those of its own block, or else of
+ * the root's.
+ */
 export function forwardedTo(corefile: string, domain: string): string[] {
   const forwarded = new Map<string, string[]>();
   let zones: string[] = [];

@@ -14,15 +14,18 @@ export interface NameServersArgs {
   /** Every managed host of the site, by name. */
   readonly hosts: Readonly<Record<string, ManagedHost>>;
   readonly mesh: Mesh;
-  /** What gets the certificate for the web apps' names. The servers keep their former records until then. @default none */
+  /**
+   * What gets the certificate for the web apps' names. The servers keep their former records until
+   * then. @default none
+   */
   readonly certified?: readonly pulumi.Resource[];
 }
 
 /**
  * The site's DNS servers. Package and configuration are installed by ManagedHost.
  *
- * Creates: a service on each of their hosts, one after another; and a second one on each, if the site has peers that may
- * be away.
+ * Creates: a service on each of their hosts, one after another; and a second one on each, if the
+ * site has peers that may be away.
  *
  * Delete stops them.
  */

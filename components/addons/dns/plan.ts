@@ -42,7 +42,8 @@ export function planDns(site: Site): DnsPlan | undefined {
   const machines = hosts.map((host) => ({ ...host, address: homeAddress(host) ?? host.address }));
   const others = [...machines, ...neighbours, ...releases]
     .map(({ name, address = "" }) => ({ name: `${name}.${domain}`, addresses: [address] }))
-    // A release's web app may have the same name as the release. Its record wins, since it can be reached by no other name.
+    // A release's web app may have the same name as the release. Its record wins, since it can be
+    // reached by no other name.
     .filter(({ name }) => !webApps.some((webApp) => webApp.name === name));
   return {
     servers: serversAmong(hosts, dns.hosts).map((host) => ({
@@ -64,7 +65,10 @@ function webRecords(site: Site): DnsRecord[] {
   return webAppHosts(site).map((name) => ({ name, addresses }));
 }
 
-/** Traefik runs on the workers and serves web apps too, so visitors need no detour through a balancer on the internet. */
+/**
+ * Traefik runs on the workers and serves web apps too, so visitors need no detour through a
+ * balancer on the internet.
+ */
 function webHostsAtHome(site: Site): Host[] {
   const workers = withRole(site, "worker").filter((host) => !isTainted(host));
   const running = [withRole(site, "load-balancer"), workers].map((hosts) =>
@@ -73,7 +77,10 @@ function webHostsAtHome(site: Site): Host[] {
   return running.find(({ length }) => length > 0) ?? [];
 }
 
-/** What the servers tell peers that may be away. Those may be in a network with the same addresses as the home. */
+/**
+ * What the servers tell peers that may be away. Those may be in a network with the same addresses
+ * as the home.
+ */
 export interface PeerDnsPlan {
   readonly peers: readonly RoamingPeer[];
   /** Hosts and web apps, with mesh addresses. */

@@ -11,8 +11,9 @@ export const peerDnsPaths = {
 const table = "inet croft_dns";
 
 /**
- * By path. dnsmasq gives all clients the same answers, and pods ask at the mesh address too. So the peers have a second one,
- * and their queries are redirected to it. It passes all other names on to the first.
+ * By path. dnsmasq gives all clients the same answers, and pods ask at the mesh address too. So the
+ * peers have a second one, and their queries are redirected to it. It passes all other names on to
+ * the first.
  * @see dnsmasq(8), nft(8)
  */
 export function renderPeerDnsFiles(

@@ -17,12 +17,13 @@ export function renderDnsFiles(plan: DnsPlan, server: DnsServer): Record<string,
 /** @see dnsmasq(8) */
 export function renderDnsmasq({ upstream, records }: DnsPlan, server: DnsServer): string {
   return [
-    // Only these addresses, as soon as they exist: systemd-resolved has the port at 127.0.0.53, and the mesh comes late at boot.
+    // Only these addresses, as soon as they exist: systemd-resolved has the port at 127.0.0.53, and
+    // the mesh comes late at boot.
     "bind-dynamic",
     `listen-address=${server.address}`,
     `listen-address=${server.meshAddress}`,
-    // dnsmasq drops TCP connections that arrive on other interfaces than it listens on, such as those of a CoreDNS on
-    // this host.
+    // dnsmasq drops TCP connections that arrive on other interfaces than it listens on, such as
+    // those of a CoreDNS on this host.
     "interface=cni0",
     // /etc/hosts has the mesh's addresses, which the home network cannot reach.
     "no-hosts",
@@ -39,8 +40,8 @@ export function recordLines({ name, addresses }: DnsRecord): string[] {
   return [
     "",
     ...addresses.map((address) => `host-record=${name},${address}`),
-    // Otherwise a query for its IPv6 address is forwarded upstream: it finds the public one, or hangs while the
-    // internet connection is down.
+    // Otherwise a query for its IPv6 address is forwarded upstream: it finds the public one, or
+    // hangs while the internet connection is down.
     `local=/${name}/`,
     // Names below it are not the site's.
     `server=/*.${name}/#`,

@@ -9,7 +9,10 @@ export const peersPort = 5354;
 /** A host of a site or of a draft. */
 type Candidate = Pick<DraftHost, "name" | "roles" | "facing" | "address" | "ssh">;
 
-/** Its IP address in the home network. If `address` is that of a router that forwards to it, `ssh` may have it. */
+/**
+ * Its IP address in the home network. If `address` is that of a router that forwards to it, `ssh`
+ * may have it.
+ */
 export function homeAddress({ facing, address = "", ssh = "" }: Candidate): string | undefined {
   if (facing !== "home") return undefined;
   if (parseAddress(address) !== undefined && !isPublic(address)) return address;
@@ -17,8 +20,8 @@ export function homeAddress({ facing, address = "", ssh = "" }: Candidate): stri
 }
 
 /**
- * The hosts that run a DNS server. One that is switched off stays among them, since the router goes on handing out its
- * address.
+ * The hosts that run a DNS server. One that is switched off stays among them, since the router goes
+ * on handing out its address.
  * @param hosts in name order @param named the inventory's choice
  */
 export function serversAmong<Some extends Candidate>(
@@ -34,13 +37,17 @@ export function serversAmong<Some extends Candidate>(
 }
 
 /**
- * The domain of hosts, neighbours and releases. One is required: many systems send no DNS query for a name without a dot.
+ * The domain of hosts, neighbours and releases. One is required: many systems send no DNS query for
+ * a name without a dot.
  */
 export function ownDomain(site: string, domain: string | undefined): string {
   return domain ?? `${site}.internal`;
 }
 
-/** Uses mesh addresses, which nodes outside the home reach too. @returns undefined for a site without a `dns` section */
+/**
+ * Uses mesh addresses, which nodes outside the home reach too.
+ * @returns undefined for a site without a `dns` section
+ */
 export function planForwarding({ name, domain, hosts, dns, web }: Site): Forwarding | undefined {
   if (dns === undefined) return undefined;
   const own = ownDomain(name, domain);

@@ -137,7 +137,8 @@ function nameClashFindings(draft: Draft): Finding[] {
     ),
     ...routes
       .flatMap(({ name = "", at }) => taken(name, [...at, "name"]))
-      // With the user's own DNS server, the web app works everywhere but on the hosts, whose /etc/hosts has the name.
+      // With the user's own DNS server, the web app works everywhere but on the hosts, whose
+      // /etc/hosts has the name.
       .map((finding): Finding => (served ? finding : { ...finding, warning: true })),
   ];
 }

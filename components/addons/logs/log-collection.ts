@@ -34,7 +34,8 @@ export interface LogCollectionArgs {
 /**
  * The journals of all hosts and the logs of all containers, in VictoriaLogs on the monitoring host.
  *
- * Creates: the server's binaries and its two services; systemd-journal-upload on each host; an Addon with vlagent.
+ * Creates: the server's binaries and its two services; systemd-journal-upload on each host; an
+ * Addon with vlagent.
  *
  * Delete stops them, and keeps the collected logs.
  */

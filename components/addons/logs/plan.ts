@@ -2,7 +2,9 @@ import { artifactFaults, type ArtifactSources } from "#artifacts/resolve";
 import { type Host, isNode, type Site, withRole } from "#inventory/site";
 import type { ComponentFault } from "../../common/refuse";
 
-/** The archives that the log server downloads: VictoriaLogs, and the tools among which is vlagent. */
+/**
+ * The archives that the log server downloads: VictoriaLogs, and the tools among which is vlagent.
+ */
 export const serverArtifacts = ["victoria-logs", "vlutils"];
 
 /** The host with VictoriaLogs; undefined on a site that collects no logs. */

@@ -65,7 +65,9 @@ WantedBy=multi-user.target
 `;
 }
 
-/** Fields of each journal entry that take more space than the message, and that nobody searches for. */
+/**
+ * Fields of each journal entry that take more space than the message, and that nobody searches for.
+ */
 const ignoredFields = [
   ...[
     "_CAP_EFFECTIVE",
@@ -79,8 +81,9 @@ const ignoredFields = [
 ];
 
 /**
- * The units of the log server by name: VictoriaLogs, and in front of it a vlagent that accepts logs from the mesh but
- * answers no queries. Every pod can reach the mesh, and must not read the logs of others.
+ * The units of the log server by name: VictoriaLogs, and in front of it a vlagent that accepts logs
+ * from the mesh but answers no queries. Every pod can reach the mesh, and must not read the logs of
+ * others.
  * @see docs.victoriametrics.com, "VictoriaLogs" and "vlagent"
  */
 export function renderServerUnits(server: Host, { keep, size }: Logs): Record<string, string> {

@@ -7,10 +7,12 @@ const group = "metrics.k8s.io";
 const rbac = "rbac.authorization.k8s.io";
 
 /**
- * metrics-server. Its APIService is created last and deleted first: while that has no backend, no namespace can be deleted.
+ * metrics-server. Its APIService is created last and deleted first: while that has no backend, no
+ * namespace can be deleted.
  *
  * @param image full reference, with its digest
- * @see metrics-server v0.8.1: the flags in cmd/metrics-server/app/options, and the RBAC rules in manifests/base
+ * @see metrics-server v0.8.1: the flags in cmd/metrics-server/app/options, and the RBAC rules in
+ * manifests/base
  */
 export function renderMetricsServer(image: string) {
   return [
@@ -83,7 +85,8 @@ function deployment(image: string) {
       // Keeps its key in memory.
       "--cert-dir=",
       "--metric-resolution=15s",
-      // That is the mesh address, and the mesh authenticates the host. A kubelet signs its own certificate.
+      // That is the mesh address, and the mesh authenticates the host. A kubelet signs its own
+      // certificate.
       "--kubelet-preferred-address-types=InternalIP",
       "--kubelet-insecure-tls",
     ],

@@ -12,7 +12,10 @@ export type Alert = z.output<typeof rule>;
 /** Stands for a URL that is a secret of the stack. */
 export const secretUrl = "secret";
 
-/** The alert that always fires, and goes to the heartbeat alone. kube-prometheus has it under the same name. */
+/**
+ * The alert that always fires, and goes to the heartbeat alone. kube-prometheus has it under the
+ * same name.
+ */
 export const heartbeatAlert = "Watchdog";
 
 /** The stack's secrets, by receiver. */

@@ -12,29 +12,38 @@ import { upsAlerts } from "./ups";
 /** Disks of the host itself. What cannot be written, such as a CD, is always full. */
 const free = `(node_filesystem_avail_bytes{fstype!~"tmpfs|ceph|nfs.*|fuse.*"} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
 
-/** In five of the last six hours. A trend of minutes, such as a new host's downloads, says nothing about a day. */
+/**
+ * In five of the last six hours. A trend of minutes, such as a new host's downloads, says nothing
+ * about a day.
+ */
 const hasHistory = "count_over_time(node_filesystem_avail_bytes[6h:5m]) > 60";
 
-/** In each of the last three hours, which the restarts after a power cut do not span. The hours overlap by one scrape. */
+/**
+ * In each of the last three hours, which the restarts after a power cut do not span. The hours
+ * overlap by one scrape.
+ */
 const restarting = ["", " offset 1h", " offset 2h"]
   .map((then) => `increase(croft_pod_restarts_total[61m]${then}) > 0`)
   .join(" and ");
 
 /**
- * Only alerts that the operator has to act on. A rule about something that a site does not have never fires.
+ * Only alerts that the operator has to act on. A rule about something that a site does not have
+ * never fires.
  * @see prometheus.io, "Alerting rules"
  */
 const alerts: Readonly<Record<string, Alert>> = {
   HostAway: {
     expr: `up{job="host"} == 0`,
-    // Scraping, evaluation and grouping take another 40 seconds at most, so the alert is sent within two minutes.
+    // Scraping, evaluation and grouping take another 40 seconds at most, so the alert is sent
+    // within two minutes.
     for: "45s",
     summary: "{{ $labels.instance }} does not answer",
     description:
       "Look at its power and network. If it has to stay away, declare it `state: offline`, so that it stops no run of Croft.",
   },
   PageDown: {
-    // The status is 0 without a response. A web app that requires a login, or has nothing at "/", does answer.
+    // The status is 0 without a response. A web app that requires a login, or has nothing at "/",
+    // does answer.
     expr: "count by (instance) (probe_http_status_code) unless on (instance) (probe_http_status_code > 0 < 500)",
     for: "5m",
     summary: "The page {{ $labels.instance }} does not answer",
@@ -42,7 +51,8 @@ const alerts: Readonly<Record<string, Alert>> = {
       "`npx croft preview` says what is down. If the page's program is outside the cluster, look at its machine.",
   },
   PodFailing: {
-    // A pod that crashes may be ready for a moment after each start. One that is gone no longer counts.
+    // A pod that crashes may be ready for a moment after each start. One that is gone no longer
+    // counts.
     expr: `max by (namespace, pod) (croft_pod_failing and (avg_over_time(croft_pod_failing[5m]) > 0.5 or ${restarting}))`,
     for: "10m",
     summary: "The pod {{ $labels.namespace }}/{{ $labels.pod }} keeps failing",
@@ -57,7 +67,8 @@ const alerts: Readonly<Record<string, Alert>> = {
       "`du -xhd2 {{ $labels.mountpoint }} | sort -h | tail` shows there what takes the space.",
   },
   DiskFailing: {
-    // Debian's collector also prints 0 for a disk without SMART. NVMe disks always have it, but never report it as enabled.
+    // Debian's collector also prints 0 for a disk without SMART. NVMe disks always have it, but
+    // never report it as enabled.
     expr: 'smartmon_device_smart_healthy == 0 and (smartmon_device_smart_enabled == 1 or smartmon_device_smart_enabled{type=~"nvme.*|snt.*"})',
     for: "20m",
     summary: "{{ $labels.disk }} of {{ $labels.instance }} says that it fails",
@@ -65,8 +76,8 @@ const alerts: Readonly<Record<string, Alert>> = {
       "Save what is on this disk only, and replace it. If it is Ceph's, remove it from the inventory first: `npx croft up` then moves its data to the others.",
   },
   CephUnhealthy: {
-    // Keys of an old type are no fault: the hosts' own clients support no other. Without a manager, there are no health
-    // metrics.
+    // Keys of an old type are no fault: the hosts' own clients support no other. Without a manager,
+    // there are no health metrics.
     expr: `count(max by (name) (ceph_health_detail{name!~"AUTH_INSECURE_.+"}) > 0) > 0 and max(ceph_health_status) > 0 or max(up{job="ceph"}) == 0`,
     for: "1h",
     summary: "Ceph has not been healthy for an hour",
@@ -122,7 +133,8 @@ const failoverAlerts: Readonly<Record<string, Alert>> = {
     description: "Look at its power and network. It rejoins by itself once it is back.",
   },
   FailoverBlocked: {
-    // The five minutes count for each reason, so one that the hosts give only in passing is not sent.
+    // The five minutes count for each reason, so one that the hosts give only in passing is not
+    // sent.
     expr: "max by (lost_host, reason) (croft_failover_blocked) > 0",
     for: "5m",
     summary: "The applications of {{ $labels.lost_host }} cannot fail over: {{ $labels.reason }}",
@@ -205,7 +217,10 @@ const metricsAlerts: Readonly<Record<string, Alert>> = {
   },
 };
 
-/** Prometheus's file with Croft's rules. Those of a feature are left out on sites without it, which thus see no change. */
+/**
+ * Prometheus's file with Croft's rules. Those of a feature are left out on sites without it, which
+ * thus see no change.
+ */
 export function renderAlerts(site: Site): string {
   const hasData = site.releases.some(claimsVolumes) || (site.backups?.releases ?? []).length > 0;
   return renderRules("home", {

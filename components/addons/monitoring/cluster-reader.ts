@@ -25,12 +25,15 @@ export const monitoringUser = "croft-monitoring";
 /**
  * Lets Prometheus read the cluster's metrics and list its pods.
  *
- * Creates: a client certificate for the API; a file with it on each monitoring host; an Addon with the RBAC objects that
- * let it list pods.
+ * Creates: a client certificate for the API; a file with it on each monitoring host; an Addon with
+ * the RBAC objects that let it list pods.
  */
 export class ClusterReader extends pulumi.ComponentResource {
   static readonly type = "croft:monitoring:ClusterReader";
-  /** The certificate files. If Prometheus starts without one, it skips the jobs that need it until it is restarted. */
+  /**
+   * The certificate files. If Prometheus starts without one, it skips the jobs that need it until
+   * it is restarted.
+   */
   readonly identities: readonly pulumi.Resource[];
 
   constructor(name: string, args: ClusterReaderArgs, opts?: pulumi.ComponentResourceOptions) {

@@ -23,7 +23,10 @@ export interface Daemon {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** Files of our own: unattended upgrades may skip a package if somebody has changed the configuration that it ships. */
+/**
+ * Files of our own: unattended upgrades may skip a package if somebody has changed the
+ * configuration that it ships.
+ */
 export const configuration = {
   prometheus: "/etc/prometheus/croft/prometheus.yml",
   alerts: "/etc/prometheus/croft/alerts.yml",
@@ -32,7 +35,10 @@ export const configuration = {
   probes: "/etc/prometheus/croft/probes.yml",
 };
 
-/** What runs on a host for monitoring. All of it listens only on the mesh address or the loopback interface. */
+/**
+ * What runs on a host for monitoring. All of it listens only on the mesh address or the loopback
+ * interface.
+ */
 export function daemonsOf(site: Site, host: Host): readonly Daemon[] {
   const { monitoring } = site;
   if (monitoring === undefined) return [];
@@ -134,8 +140,9 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Writes the messages for ntfy, and keeps secret URLs from Alertmanager. Debian 12's Alertmanager 0.25 cannot read them from a file,
- * shows a webhook's URL to everybody who asks its API, and writes URLs with their tokens into the journal when a request fails.
+ * Writes the messages for ntfy, and keeps secret URLs from Alertmanager. Debian 12's Alertmanager
+ * 0.25 cannot read them from a file, shows a webhook's URL to everybody who asks its API, and
+ * writes URLs with their tokens into the journal when a request fails.
  */
 function alertProxy(receivers: Receivers): Daemon[] {
   if (proxiedReceivers(receivers).length === 0) return [];
@@ -153,8 +160,8 @@ function alertProxy(receivers: Receivers): Daemon[] {
 }
 
 /**
- * A unit that forwards connections from the mesh to a daemon that exposes its metrics only on localhost.
- * Its host needs socat.
+ * A unit that forwards connections from the mesh to a daemon that exposes its metrics only on
+ * localhost. Its host needs socat.
  * @param whose "etcd"
  */
 function relay({ meshAddress }: Host, whose: string, port: number): Daemon {

@@ -28,7 +28,9 @@ const disks = (where: string) =>
   `1 - (node_filesystem_avail_bytes{${where}} / node_filesystem_size_bytes and node_filesystem_readonly == 0)`;
 const chosen = 'instance="$host"';
 
-/** The dashboards that come with a site. Each query is run in test/lab/operation/monitoring.test.ts. */
+/**
+ * The dashboards that come with a site. Each query is run in test/lab/operation/monitoring.test.ts.
+ */
 export const dashboards: readonly Dashboard[] = [
   {
     name: "croft-site",

@@ -59,7 +59,8 @@ export class Grafana extends pulumi.ComponentResource {
       { access, set: "grafana", packages: { grafana: "" } },
       { parent: this, dependsOn: [source] },
     );
-    // The package assigns everything in /etc/grafana to its group, and does so again on each upgrade.
+    // The package assigns everything in /etc/grafana to its group, and does so again on each
+    // upgrade.
     const own = { owner: "root:grafana", mode: "0640" };
     const onPackage = { parent: this, dependsOn: [packages] };
     const texts = renderGrafana(host, args.moreDashboards);
@@ -93,8 +94,8 @@ export class Grafana extends pulumi.ComponentResource {
 }
 
 /**
- * Detects a changed password without revealing it. The hash is readable on the host, so it is short: millions of
- * passwords share it.
+ * Detects a changed password without revealing it. The hash is readable on the host, so it is
+ * short: millions of passwords share it.
  */
 function shortHash(password: string): string {
   return scryptSync(password, "grafana", 3).toString("hex");

@@ -6,11 +6,14 @@ import { grafanaFaults, receiverFaults } from "./plan";
 import { monitoringSection } from "./schema";
 import { monitoringFindings, monitoringListeners } from "./validate";
 
-/** Timers of these collectors give the node exporter metrics on SMART, pending updates and reboots. */
+/**
+ * Timers of these collectors give the node exporter metrics on SMART, pending updates and reboots.
+ */
 const collectors = ["prometheus-node-exporter-collectors", "smartmontools"];
 
 const collectorFiles = {
-  // smartd comes with smartctl, and would fail on a host without disks that it knows. See smartd(8), --quit.
+  // smartd comes with smartctl, and would fail on a host without disks that it knows. See
+  // smartd(8), --quit.
   "/etc/default/smartmontools": 'smartd_opts="--quit=never"\n',
   // The timer's own conditions leave out hosts with NVMe disks alone.
   "/etc/systemd/system/prometheus-node-exporter-smartmon.timer.d/10-croft.conf":
@@ -28,7 +31,8 @@ const prepareMonitoring: PreparationOf = (site, host) => {
       ...(daemons.length > 0 ? collectors : []),
       ...(daemons.some(({ name }) => name.endsWith("-metrics")) ? ["socat"] : []),
     ],
-    // A package starts its daemon at once, and with the packaged configuration it would listen on all addresses.
+    // A package starts its daemon at once, and with the packaged configuration it would listen on
+    // all addresses.
     files: Object.assign(
       {},
       ...daemons.map(({ files }) => files),

@@ -41,11 +41,12 @@ export interface MonitoringArgs {
 const restartDelay = "[Service]\nRestartSec=5\n";
 
 /**
- * Prometheus and Alertmanager on the monitoring host, and exporters on every host. Their packages and files
- * come with the hosts' own.
+ * Prometheus and Alertmanager on the monitoring host, and exporters on every host. Their packages
+ * and files come with the hosts' own.
  *
- * Creates: the ClusterReader; the PodAccess; on the monitoring host, a file for each receiver's secret and the owner's
- * AlertRules; a service for each daemon on each host; the Grafana, if the site has it.
+ * Creates: the ClusterReader; the PodAccess; on the monitoring host, a file for each receiver's
+ * secret and the owner's AlertRules; a service for each daemon on each host; the Grafana, if the
+ * site has it.
  *
  * Delete stops the daemons, and keeps their packages and the collected metrics.
  */

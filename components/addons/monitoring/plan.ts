@@ -34,7 +34,10 @@ export function isMeter(
   return power !== undefined && ["shelly", "tasmota", "json"].includes(power.kind);
 }
 
-/** Hosts with a Ceph manager. The active one exposes the metrics of the entire cluster, and the standby exposes none. */
+/**
+ * Hosts with a Ceph manager. The active one exposes the metrics of the entire cluster, and the
+ * standby exposes none.
+ */
 export function cephManagers(site: Site): readonly Host[] {
   const managers = planStorage(site)?.services.find(({ service }) => service === "mgr");
   return site.hosts.filter(({ name }) => managers?.hosts.includes(name));
@@ -103,7 +106,10 @@ export function planProbes(site: Site): readonly Probe[] {
   return [...servers, ...apps, ...plain];
 }
 
-/** Probes through two hosts, so that one host being down does not look like an outage of all web apps. */
+/**
+ * Probes through two hosts, so that one host being down does not look like an outage of all web
+ * apps.
+ */
 function httpProbes(
   instance: string,
   proxies: readonly Host[],

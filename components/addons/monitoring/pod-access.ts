@@ -14,7 +14,8 @@ export interface PodAccessArgs {
 }
 
 /**
- * Lets Prometheus reach pods through the API server, but only in the namespaces of releases with `metrics`.
+ * Lets Prometheus reach pods through the API server, but only in the namespaces of releases with
+ * `metrics`.
  *
  * Creates: a Role and a RoleBinding for each such release.
  */

@@ -23,13 +23,17 @@ Restart=always
 RestartSec=5
 `;
 
-/** `PartOf` alone would not stop it at the end: its file is removed before Prometheus stops. @see systemd.unit(5) */
+/**
+ * `PartOf` alone would not stop it at the end: its file is removed before Prometheus stops.
+ * @see systemd.unit(5)
+ */
 const together = `[Unit]\nUpholds=${unit}\nPropagatesStopTo=${unit}\n`;
 
 /**
- * Prometheus with the exporter that queries the API for pods, if there is a cluster. Kubelets report only running
- * containers, and Debian's Prometheus is built without Kubernetes service discovery. systemd keeps that exporter running
- * as long as Prometheus does, so it needs no resource of its own.
+ * Prometheus with the exporter that queries the API for pods, if there is a cluster. Kubelets
+ * report only running containers, and Debian's Prometheus is built without Kubernetes service
+ * discovery. systemd keeps that exporter running as long as Prometheus does, so it needs no
+ * resource of its own.
  */
 export function withPodsExporter(site: Site, host: Host, prometheus: Daemon): Daemon {
   if (site.kubernetes === undefined) return prometheus;
@@ -56,7 +60,10 @@ export function withPodsExporter(site: Site, host: Host, prometheus: Daemon): Da
   };
 }
 
-/** The RBAC objects that let this user list pods and events, and on a site with scheduled jobs also those. */
+/**
+ * The RBAC objects that let this user list pods and events, and on a site with scheduled jobs also
+ * those.
+ */
 export function renderPodsRbac(user: string, site: Site) {
   const jobs = { apiGroups: ["batch"], resources: ["cronjobs", "jobs"], verbs: ["list"] };
   const apiGroup = "rbac.authorization.k8s.io";

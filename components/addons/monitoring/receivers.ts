@@ -20,7 +20,10 @@ const withSecretUrl = (receivers: Receivers): ReceiverName[] =>
     (name) => name === "telegram" || name === "discord" || receivers[name] === secretUrl,
   );
 
-/** The webhook's URL, if the inventory has it and it is a topic of ntfy. alert-proxy.py recognises a secret one in the same way. */
+/**
+ * The webhook's URL, if the inventory has it and it is a topic of ntfy. alert-proxy.py recognises a
+ * secret one in the same way.
+ */
 export const ntfyUrl = ({ webhook = "" }: Receivers): string | undefined =>
   /[?&](template|tpl)=alertmanager(&|$)/.test(webhook) ? webhook : undefined;
 
@@ -38,7 +41,9 @@ export function secretReceivers(receivers: Receivers): ReceiverName[] {
 export const secretKindOf = (name: ReceiverName) =>
   name === "mail" ? "password" : name === "telegram" ? "bot token" : "URL";
 
-/** Where the monitoring host has a receiver's secret: the mail password, or the URL of any other. */
+/**
+ * Where the monitoring host has a receiver's secret: the mail password, or the URL of any other.
+ */
 export const secretsFolder = "/etc/prometheus/croft/receivers";
 
 /** The content of a receiver's file in that folder. @param secret the value of its setting */
@@ -47,7 +52,9 @@ export function renderSecret({ telegram }: Receivers, name: ReceiverName, secret
   return name === "telegram" ? `${telegram!.api}/bot${secret.trim()}/sendMessage` : secret.trim();
 }
 
-/** A receiver's name in Alertmanager. The webhook's JSON contains it, so that one must not change. */
+/**
+ * A receiver's name in Alertmanager. The webhook's JSON contains it, so that one must not change.
+ */
 export const alertmanagerName = (name: ReceiverName) => (name === "webhook" ? "home" : name);
 
 const subject =
@@ -57,8 +64,9 @@ const body =
   "{{ range .Alerts.Resolved }}Resolved: {{ .Annotations.summary }}\n{{ end }}";
 
 /**
- * Discord refuses a title above 256 characters and a text above 4096, and Alertmanager 0.25 does not shorten them. The text is
- * cut by its length, since even one of the owner's rules may have a longer description.
+ * Discord refuses a title above 256 characters and a text above 4096, and Alertmanager 0.25 does
+ * not shorten them. The text is cut by its length, since even one of the owner's rules may have a
+ * longer description.
  */
 const discordTexts = {
   title:
@@ -90,7 +98,8 @@ export function renderAlertmanager(
     // Below the interval of the group, so that each of its ticks repeats the request.
     repeat_interval: "50s",
   };
-  // A receiver for each, since Alertmanager reports a failure only when all parts of a receiver have finished.
+  // A receiver for each, since Alertmanager reports a failure only when all parts of a receiver
+  // have finished.
   const routes = [
     ...(names.includes("heartbeat") ? [heartbeat] : []),
     ...names
@@ -105,7 +114,8 @@ export function renderAlertmanager(
     route: {
       receiver: alertmanagerName("webhook"),
       group_by: ["alertname"],
-      // Alerts that fire together are sent together, but a host that is down must be reported within two minutes.
+      // Alerts that fire together are sent together, but a host that is down must be reported
+      // within two minutes.
       group_wait: "10s",
       group_interval: "1m",
       repeat_interval: "3d",
@@ -149,7 +159,8 @@ function mailConfig({ to, from, server, tls, username }: Mail, { secrets }: Plac
     to: to.join(", "),
     from,
     smarthost: server,
-    // This requires STARTTLS, which a server does not offer on a connection that is encrypted already.
+    // This requires STARTTLS, which a server does not offer on a connection that is encrypted
+    // already.
     require_tls: tls && !server.endsWith(":465"),
     ...(username && { auth_username: username, auth_password_file: `${secrets}/mail` }),
     send_resolved: true,

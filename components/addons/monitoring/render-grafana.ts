@@ -9,8 +9,10 @@ const folder = "/etc/grafana/croft";
 export const grafanaPassword = `${folder}/password`;
 
 /**
- * Drop-in of Grafana's unit. Grafana itself reads the password only when it creates its database, so each start resets it.
- * @see grafana.com, "Configure Grafana", "Variable expansion"; "Grafana CLI", "Reset admin password"
+ * Drop-in of Grafana's unit. Grafana itself reads the password only when it creates its database,
+ * so each start resets it.
+ * @see grafana.com, "Configure Grafana", "Variable expansion"; "Grafana CLI", "Reset admin
+ * password"
  */
 export function renderGrafanaUnit(): string {
   const home = "/usr/share/grafana";
@@ -92,7 +94,10 @@ export function renderDashboard({ name, title, choice, panels }: Dashboard): obj
   };
 }
 
-/** From left to right and top to bottom on Grafana's 24 columns: numbers in thirds, time series in halves. */
+/**
+ * From left to right and top to bottom on Grafana's 24 columns: numbers in thirds, time series in
+ * halves.
+ */
 function placesOf(panels: readonly Panel[]): { x: number; y: number; w: number; h: number }[] {
   let [x, y, last] = [0, 0, 0];
   return panels.map(({ as }) => {

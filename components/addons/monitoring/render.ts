@@ -56,7 +56,10 @@ export const clusterIdentity = "/etc/prometheus/croft/kubernetes.pem";
 
 const asClient = { cert_file: clusterIdentity, key_file: clusterIdentity };
 
-/** Through an API server, since the monitoring host need not be a node, and only nodes can reach pods. */
+/**
+ * Through an API server, since the monitoring host need not be a node, and only nodes can reach
+ * pods.
+ */
 const applicationsJob = {
   job_name: "application",
   scheme: "https",
@@ -69,8 +72,9 @@ const applicationsJob = {
 };
 
 /**
- * Scrape settings of the jobs that need more than plain HTTP at /metrics. Of the thousands of series that Kubernetes
- * exposes, only the API servers' health checks and each pod's resource usage are scraped.
+ * Scrape settings of the jobs that need more than plain HTTP at /metrics. Of the thousands of
+ * series that Kubernetes exposes, only the API servers' health checks and each pod's resource usage
+ * are scraped.
  */
 const scrapeSettings: Readonly<Partial<Record<Job["name"], object>>> = {
   api: {
@@ -89,8 +93,8 @@ const scrapeSettings: Readonly<Partial<Record<Job["name"], object>>> = {
 };
 
 /**
- * The blackbox exporter's modules for web apps and certificates. Only a certificate's expiry matters here: verifying its
- * issuer is up to the clients.
+ * The blackbox exporter's modules for web apps and certificates. Only a certificate's expiry
+ * matters here: verifying its issuer is up to the clients.
  */
 export function renderProbes(): string {
   const tls_config = { insecure_skip_verify: true };

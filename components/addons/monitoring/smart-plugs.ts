@@ -14,7 +14,10 @@ const endpoints = {
   tasmota: { page: "cm?cmnd=Status%208", watts: "StatusSNS.ENERGY.Power" },
 };
 
-/** The exporter's configuration, as JSON: the URL and field from which it reads each host's power draw. */
+/**
+ * The exporter's configuration, as JSON: the URL and field from which it reads each host's power
+ * draw.
+ */
 export function renderSmartPlugs({ hosts }: Site): string {
   const plugs = hosts.flatMap(({ name, power }) => {
     if (!isMeter(power)) return [];
@@ -28,7 +31,9 @@ export function renderSmartPlugs({ hosts }: Site): string {
 const script = "/usr/local/lib/croft/sockets.py";
 const list = "/etc/prometheus/croft/sockets.json";
 
-/** The exporter that queries the smart plugs for Prometheus; none on a site without power metering. */
+/**
+ * The exporter that queries the smart plugs for Prometheus; none on a site without power metering.
+ */
 export function smartPlugExporter(site: Site, { meshAddress }: Host): Daemon[] {
   if (!site.hosts.some(({ power }) => isMeter(power))) return [];
   const unitText = `[Unit]

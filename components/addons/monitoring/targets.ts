@@ -67,8 +67,8 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Tells Prometheus which pods to scrape; none on a site without `metrics`. Debian's Prometheus is built without Kubernetes
- * service discovery.
+ * Tells Prometheus which pods to scrape; none on a site without `metrics`. Debian's Prometheus is
+ * built without Kubernetes service discovery.
  * @param podsFiles those of the pod exporter, which it reads too
  */
 export function targetDiscovery(site: Site, podsFiles: Daemon["files"]): Daemon[] {

@@ -57,7 +57,10 @@ function roleFindings(draft: Draft): Finding[] {
   return [{ path: ["monitoring"], reason }];
 }
 
-/** The fault of a field that is useless without monitoring; undefined if the site has it, or may have it. */
+/**
+ * The fault of a field that is useless without monitoring; undefined if the site has it, or may
+ * have it.
+ */
 function withoutMonitoring(draft: Draft): string | undefined {
   if (draft.inventory.monitoring !== undefined || draft.isRefused(["monitoring"])) return undefined;
   const role = roleAdvice(draft);
@@ -106,14 +109,20 @@ function ruleFindings({ inventory }: Draft): Finding[] {
   );
 }
 
-/** Services that accept only their own JSON format, by host name. Alertmanager has other receivers for them. */
+/**
+ * Services that accept only their own JSON format, by host name. Alertmanager has other receivers
+ * for them.
+ */
 const ownFormats = {
   Discord: /(^|\.)discord(app)?\.com$/,
   Pushover: /^api\.pushover\.net$/,
   Slack: /^hooks\.slack\.com$/,
 };
 
-/** Only a warning, since the rest of such a site works. The URL holds a token, so the message does not repeat it. */
+/**
+ * Only a warning, since the rest of such a site works. The URL holds a token, so the message does
+ * not repeat it.
+ */
 function webhookWarnings({ inventory }: Draft): Finding[] {
   const webhook = inventory.monitoring?.alerts?.webhook;
   if (webhook === undefined || webhook === secretUrl) return [];

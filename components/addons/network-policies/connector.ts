@@ -1,4 +1,7 @@
-/** A tunnel's connector sends requests wherever its provider says, so only its network policy keeps it from the private web apps. */
+/**
+ * A tunnel's connector sends requests wherever its provider says, so only its network policy keeps
+ * it from the private web apps.
+ */
 import type { Draft } from "#inventory/draft";
 import type { Finding, Path } from "#inventory/fault";
 import type { Site } from "#inventory/site";

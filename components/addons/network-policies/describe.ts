@@ -35,7 +35,9 @@ export const policiesDescribers: LayerDescribers = { [addon.type]: policies };
 const policiesIn = ({ objects }: AddonInputs): Policy[] =>
   Object.values(objects).map((text) => (parse(text) as { spec: Policy }).spec);
 
-/** What the new policies allow and the old ones did not. A pod that has no policy allows everything. */
+/**
+ * What the new policies allow and the old ones did not. A pod that has no policy allows everything.
+ */
 function describeWidenings(before: readonly Policy[], after: readonly Policy[]): Description[] {
   const gained = (listOf: (policies: readonly Policy[]) => string[]) => {
     const known = listOf(before);

@@ -1,6 +1,7 @@
 /**
- * Ports of hosts that have no login, and that only some pods may reach. A node masquerades all its pods alike, so the firewall can
- * close a port to all or none. If some pod needs it, the policies of the other releases close it.
+ * Ports of hosts that have no login, and that only some pods may reach. A node masquerades all its
+ * pods alike, so the firewall can close a port to all or none. If some pod needs it, the policies
+ * of the other releases close it.
  */
 import { canonical } from "#inventory/network";
 import { hostOf } from "#inventory/schema/texts";
@@ -36,7 +37,10 @@ export function endpointsClosedByFirewall(site: Site): Endpoint[] {
 export const admittedEndpoints = (site: Site, client: string): Endpoint[] =>
   site.monitoring?.from?.includes(client) ? monitoringEndpoints(site) : [];
 
-/** Those that the policy of a release has to close: of monitoring, and behind the login of another release in a node's network. */
+/**
+ * Those that the policy of a release has to close: of monitoring, and behind the login of another
+ * release in a node's network.
+ */
 export function endpointsClosedByPolicy(site: Site, client: string): Endpoint[] {
   const handled = [...endpointsClosedByFirewall(site), ...admittedEndpoints(site, client)];
   const ofMonitoring = monitoringEndpoints(site).filter(

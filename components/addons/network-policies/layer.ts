@@ -7,7 +7,9 @@ import { unit } from "./node-rules";
 import { enforcerArtifactFaults } from "./plan";
 import { networkPoliciesFindings } from "./validate";
 
-/** `nft` checks and removes the enforcer's table. The kernel loads the modules for queues by itself. */
+/**
+ * `nft` checks and removes the enforcer's table. The kernel loads the modules for queues by itself.
+ */
 const prepareNetworkPolicies: PreparationOf = (site, host) => ({
   ...(site.kubernetes?.networkPolicies &&
     isNode(host) && { packages: ["nftables"], ruleUnits: [unit] }),

@@ -29,14 +29,17 @@ export interface NetworkPoliciesArgs {
 /**
  * The enforcement of NetworkPolicies, and the policies of releases.
  *
- * Creates: a Service with packet filter rules on each node; an Addon with kube-network-policies; an Enforcement for each
- * node; the Connections; an Addon with the policies of each isolated release.
+ * Creates: a Service with packet filter rules on each node; an Addon with kube-network-policies; an
+ * Enforcement for each node; the Connections; an Addon with the policies of each isolated release.
  *
  * Delete leaves no rule on the nodes, and keeps the releases and their namespaces.
  */
 export class NetworkPolicies extends pulumi.ComponentResource {
   static readonly type = "croft:network-policies:NetworkPolicies";
-  /** What releases wait for: no pod should start without its policy, and one may need a changed policy to become ready. */
+  /**
+   * What releases wait for: no pod should start without its policy, and one may need a changed
+   * policy to become ready.
+   */
   readonly ready: readonly pulumi.Resource[];
 
   constructor(name: string, args: NetworkPoliciesArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -86,7 +89,8 @@ export class NetworkPolicies extends pulumi.ComponentResource {
     const enforced = nodes.map(
       ({ host, access }) => new Enforcement(`${name}-${host.name}`, { access }, after([daemons])),
     );
-    // An Addon for each release, so that one that is removed or moved keeps its policy until its pods are gone.
+    // An Addon for each release, so that one that is removed or moved keeps its policy until its
+    // pods are gone.
     const policies = plans.map(
       (plan) =>
         new Addon(

@@ -18,7 +18,10 @@ import { isPublicRelease } from "./public-release";
 export type ReleasePods = { readonly namespace: string } & (
   | { readonly release: string }
   | {
-      /** Hooks and operators get no label from Croft, so they are those of its namespace that belong to none of these releases. */
+      /**
+       * Hooks and operators get no label from Croft, so they are those of its namespace that belong
+       * to none of these releases.
+       */
       readonly others: readonly string[];
     }
 );
@@ -36,17 +39,24 @@ export interface PolicyPlan {
   /** Whether Traefik may. */
   readonly fromTraefik: boolean;
   /**
-   * Whether the nodes may, because a client runs in its node's network, or because it is a chart. The API server calls a chart's
-   * webhooks, which its pods may register only once they run, and its NodePort and LoadBalancer Services pass through a node.
+   * Whether the nodes may, because a client runs in its node's network, or because it is a chart.
+   * The API server calls a chart's webhooks, which its pods may register only once they run, and
+   * its NodePort and LoadBalancer Services pass through a node.
    */
   readonly fromNodes: boolean;
-  /** Ports that the nodes may connect to, since the API server passes on the scrapes. @default absent: none */
+  /**
+   * Ports that the nodes may connect to, since the API server passes on the scrapes.
+   * @default absent: none
+   */
   readonly metricsPorts?: readonly number[];
   /** Ports that everybody may connect to, by pod. */
   readonly exposed: Readonly<Record<string, readonly ContainerPort[]>>;
   /** @default absent: it is private, or has `toHome`, and may connect to anything */
   readonly egress?: EgressPlan;
-  /** For one without `egress`, the TCP ports that it may not connect to, by CIDR. @default absent: none */
+  /**
+   * For one without `egress`, the TCP ports that it may not connect to, by CIDR.
+   * @default absent: none
+   */
   readonly closedPorts?: Readonly<Record<string, readonly number[]>>;
 }
 
@@ -58,11 +68,19 @@ export interface EgressPlan {
   readonly closed: readonly string[];
   /** CIDR, from `to`. */
   readonly networks: readonly string[];
-  /** The addresses at which the web apps are served, CIDR. @default absent: it may not connect to them */
+  /**
+   * The addresses at which the web apps are served, CIDR.
+   * @default absent: it may not connect to them
+   */
   readonly webApps?: readonly string[];
-  /** The ports of monitoring, whose address is a CIDR. @default absent: it may not connect to them */
+  /**
+   * The ports of monitoring, whose address is a CIDR. @default absent: it may not connect to them
+   */
   readonly endpoints?: readonly Endpoint[];
-  /** Whether it may connect to Traefik's entry point for the tunnel. @default absent: it is not the connector */
+  /**
+   * Whether it may connect to Traefik's entry point for the tunnel.
+   * @default absent: it is not the connector
+   */
   readonly toTunnel?: true;
 }
 
@@ -108,7 +126,9 @@ function labelsOf(site: Site, release: Release): PolicyPlan["labels"] {
   return isLabelledChart(site, release) ? { [chartLabel]: release.name } : {};
 }
 
-/** Pods have addresses of one family. A host's address may also be a name, which no policy can hold. */
+/**
+ * Pods have addresses of one family. A host's address may also be a name, which no policy can hold.
+ */
 function isForPods({ kubernetes }: Site, network: string): boolean {
   const familyOf = (cidr: string) => parseNetwork(cidr)?.address.kind();
   return familyOf(network) === familyOf(kubernetes!.podNetwork);
@@ -167,7 +187,10 @@ function exposedOf(site: Site, release: Release): PolicyPlan["exposed"] {
   return exposed;
 }
 
-/** Carrier-grade NAT, which VPNs use too, and link-local addresses. @see RFC 6598, RFC 3927, RFC 4291 */
+/**
+ * Carrier-grade NAT, which VPNs use too, and link-local addresses.
+ * @see RFC 6598, RFC 3927, RFC 4291
+ */
 const otherLocalNetworks = ["100.64.0.0/10", "169.254.0.0/16", "fe80::/10"];
 
 function planEgress(site: Site, release: Release): EgressPlan {
@@ -182,7 +205,8 @@ function planEgress(site: Site, release: Release): EgressPlan {
     sorted(written.map(asNetwork).filter((network) => isForPods(site, network)));
   const local = [...homeNetworks(site), ...otherLocalNetworks, podNetwork, serviceNetwork];
   const addresses = site.hosts.map(({ address }) => address);
-  // A rented server has a public address. One that is in a local network would only make the policy change with the hosts.
+  // A rented server has a public address. One that is in a local network would only make the policy
+  // change with the hosts.
   const closed = blocks([...local, ...addresses.filter((address) => !isInAny(local, address))]);
   const entrances = site.hosts
     .filter(({ roles }) => roles.includes("load-balancer") || roles.includes("worker"))

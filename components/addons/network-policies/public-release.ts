@@ -1,7 +1,10 @@
 import { exposedPorts } from "../ports/exposed-ports";
 import { isPublicWebApp } from "../../releases/schema/page";
 
-/** Whether a release of a site or of a draft admits clients from the internet, to a web app or to an exposed port, or is the tunnel's connector. */
+/**
+ * Whether a release of a site or of a draft admits clients from the internet, to a web app or to an
+ * exposed port, or is the tunnel's connector.
+ */
 export function isPublicRelease(
   web:
     (Parameters<typeof isPublicWebApp>[0] & { readonly tunnel?: string | undefined }) | undefined,

@@ -6,11 +6,12 @@ const labels = { "app.kubernetes.io/name": name };
 const rbac = "rbac.authorization.k8s.io";
 
 /**
- * kube-network-policies on every node. The kernel hands it the first packet of each connection of a pod that a policy
- * selects. It runs without `--fail-open`, so these packets are dropped while it is down.
+ * kube-network-policies on every node. The kernel hands it the first packet of each connection of a
+ * pod that a policy selects. It runs without `--fail-open`, so these packets are dropped while it
+ * is down.
  *
- * Unlike upstream's manifest, it is not privileged and has no access to containerd's NRI socket. That would only let it
- * admit a new pod's connections a moment sooner.
+ * Unlike upstream's manifest, it is not privileged and has no access to containerd's NRI socket.
+ * That would only let it admit a new pod's connections a moment sooner.
  *
  * @param image full reference, with its digest
  * @see kube-network-policies v0.8.0: cmd/main.go, pkg/networkpolicy/controller.go, install.yaml
@@ -47,7 +48,8 @@ function daemonSet(image: string) {
     args: [
       "--hostname-override=$(NODE_NAME)",
       `--nfqueue-id=${queue}`,
-      // The metrics cannot be turned off, and their default port would be open on all of the node's addresses.
+      // The metrics cannot be turned off, and their default port would be open on all of the node's
+      // addresses.
       "--metrics-bind-address=127.0.0.1:0",
     ],
     env: [{ name: "NODE_NAME", valueFrom: { fieldRef: { fieldPath: "spec.nodeName" } } }],

@@ -7,8 +7,8 @@ import { traefik } from "../web/render";
 import type { EgressPlan, PolicyPlan, ReleasePods } from "./plan";
 
 /**
- * The NetworkPolicy of a release, and one more for each pod with exposed ports: a rule for the whole release would open
- * those ports on all its pods.
+ * The NetworkPolicy of a release, and one more for each pod with exposed ports: a rule for the
+ * whole release would open those ports on all its pods.
  *
  * @see kubernetes.io, "Network Policies"
  */
@@ -34,7 +34,8 @@ export function renderPolicies(plan: PolicyPlan, podNetwork: string) {
     policy(release, {
       podSelector: {
         ...(Object.keys(labels).length > 0 && { matchLabels: labels }),
-        // The enforcer would take the node's address for the pod's, and hold up the node's own connections.
+        // The enforcer would take the node's address for the pod's, and hold up the node's own
+        // connections.
         ...without(podLabel, hostPods),
       },
       policyTypes: ["Ingress", ...(egress ? ["Egress"] : [])],
@@ -58,7 +59,10 @@ export const policiesName = ({ namespace, release }: PolicyPlan) =>
 /** Undefined for any other Addon. */
 export const releaseOfPolicies = (addon: string) => /^policies of .*\/(.*)$/.exec(addon)?.[1];
 
-/** The enforcer sees a packet after its destination has been translated, so a Service or a host port counts as its pod. */
+/**
+ * The enforcer sees a packet after its destination has been translated, so a Service or a host port
+ * counts as its pod.
+ */
 function egressRules(
   { releases, closed, networks, webApps, endpoints = [], toTunnel }: EgressPlan,
   podNetwork: string,

@@ -1,4 +1,6 @@
-/** Where isolation does more, or less, than the owner may expect. These need the rendered charts. */
+/**
+ * Where isolation does more, or less, than the owner may expect. These need the rendered charts.
+ */
 import type { Site } from "#inventory/site";
 import type { Release } from "../../releases/schema";
 import { leavesOf } from "../../releases/upgrade/versions";
@@ -39,7 +41,10 @@ function settingsOf({ programs = [], values }: Release): string {
   ].join("\n");
 }
 
-/** Captures "SERVICE.NAMESPACE" and its port, but not in a longer name, a file's path or a reference to a secret. */
+/**
+ * Captures "SERVICE.NAMESPACE" and its port, but not in a longer name, a file's path or a reference
+ * to a secret.
+ */
 function servicePattern({ programs, rendering, namespace }: Release): RegExp {
   const names = (programs ?? rendering?.facts?.services ?? [])
     .map(({ name }) => name)

@@ -15,7 +15,9 @@ export interface ExposedPort {
   readonly release: string;
   readonly port: number;
   readonly from: "home" | "internet";
-  /** The port on the nodes. If undefined, `port` on their mesh addresses is routed to the Service. */
+  /**
+   * The port on the nodes. If undefined, `port` on their mesh addresses is routed to the Service.
+   */
   readonly nodePort: number | undefined;
   readonly service: string;
   readonly servicePort: number;
@@ -42,7 +44,10 @@ export function exposedPorts(release: string, { expose }: Written = {}): Exposed
   });
 }
 
-/** The hosts at which clients reach a port: the balancers that may expose it, or else the nodes that may. */
+/**
+ * The hosts at which clients reach a port: the balancers that may expose it, or else the nodes that
+ * may.
+ */
 export function entryHostsOf<Some extends Pick<Host, "roles" | "facing">>(
   hosts: readonly Some[],
   { from }: Pick<ExposedPort, "from">,

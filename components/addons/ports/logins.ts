@@ -1,4 +1,7 @@
-/** Only Traefik asks for a `login`, so every other way to the port behind one is closed, unless that port is exposed by name. */
+/**
+ * Only Traefik asks for a `login`, so every other way to the port behind one is closed, unless that
+ * port is exposed by name.
+ */
 import { type Host, type Site, withRole } from "#inventory/site";
 import type { PreparationOf } from "../../layer";
 import type { ComponentFault } from "../../common/refuse";
@@ -11,7 +14,10 @@ import { type ExposedPort, exposedPorts, servicesAtAddress } from "./exposed-por
 /** A TCP port of a Service that leads to the backend of a route with a login. */
 type LoginPort = ChartService["ports"][number] & { readonly service: string };
 
-/** Each container has a Service, and those of a pod share their ports. Of a chart that is not rendered, only the routes are known. */
+/**
+ * Each container has a Service, and those of a pod share their ports. Of a chart that is not
+ * rendered, only the routes are known.
+ */
 function servicesOf({ programs, rendering, pages }: Release): readonly ChartService[] {
   if (programs === undefined)
     return (
@@ -60,7 +66,10 @@ export function bypassingPorts(site: Site, release: Release): ExposedPort[] {
   );
 }
 
-/** Every run repeats them, while the mark of a preview appears only once. @param site with its charts rendered */
+/**
+ * Every run repeats them, while the mark of a preview appears only once.
+ * @param site with its charts rendered
+ */
 export const loginWarnings = (site: Site): string[] =>
   site.releases.flatMap((release) =>
     bypassingPorts(site, release).map(
@@ -81,7 +90,10 @@ function closedPorts(site: Site, release: Release): LoginPort[] {
 export const portsLeftOut = (site: Site, release: Release, service: string): number[] =>
   closedPorts(site, release).flatMap((port) => (port.service === service ? port.port : []));
 
-/** The closed ports on which a release listens in a node's own network, and the nodes on which it may. */
+/**
+ * The closed ports on which a release listens in a node's own network, and the nodes on which it
+ * may.
+ */
 export function closedHostPorts(site: Site, release: Release): { host: Host; port: number }[] {
   return closedPorts(site, release).flatMap(({ service, hostPort }) => {
     if (hostPort === undefined) return [];

@@ -5,7 +5,10 @@ import { planAddresses } from "../service-addresses/plan";
 import { exposedPorts, servicesAtAddress } from "./exposed-ports";
 import { bypassingPorts, portsLeftOut } from "./logins";
 
-/** A Service that Croft adds to route traffic from outside the cluster to the pods behind one of the release's own. */
+/**
+ * A Service that Croft adds to route traffic from outside the cluster to the pods behind one of the
+ * release's own.
+ */
 export type ServicePlan = { readonly service: string } & (
   | {
       /** The Service's TCP ports, by exposed port. */
@@ -21,7 +24,9 @@ export type ServicePlan = { readonly service: string } & (
       readonly except?: readonly number[];
       /** @default absent: "Cluster" */
       readonly externalTrafficPolicy?: "Local";
-      /** With "Local", the nodes from which a pod cannot serve the address. @default absent: none */
+      /**
+       * With "Local", the nodes from which a pod cannot serve the address. @default absent: none
+       */
       readonly away?: readonly string[];
     }
 );
@@ -60,7 +65,10 @@ export function planServices(
   return planned;
 }
 
-/** What clients outside the cluster reach through these Services: "port 22", "the ports of git at 192.168.1.240". */
+/**
+ * What clients outside the cluster reach through these Services: "port 22", "the ports of git at
+ * 192.168.1.240".
+ */
 export function openingsOf(planned: Readonly<Record<string, ServicePlan>>): string[] {
   return Object.values(planned).flatMap((plan) =>
     "address" in plan
@@ -92,8 +100,10 @@ function nameOf(purpose: string, service: string): string {
 }
 
 /**
- * Faults for exposed Services that the chart does not have, which is known once Helm has rendered it.
- * @param objects names by kind and version, as the release reports them: `{ "Service/v1": ["wiki/wiki"] }`
+ * Faults for exposed Services that the chart does not have, which is known once Helm has rendered
+ * it.
+ * @param objects names by kind and version, as the release reports them:
+ * `{ "Service/v1": ["wiki/wiki"] }`
  */
 export function missingServiceFaults(
   release: string,

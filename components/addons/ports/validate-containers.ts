@@ -21,7 +21,10 @@ interface FromImages extends Container {
   readonly programs?: Readonly<Record<string, Container | undefined>> | undefined;
 }
 
-/** "1883" and "53/udp", by container that keeps running. Undefined if they are a chart's, or if a port was refused. */
+/**
+ * "1883" and "53/udp", by container that keeps running. Undefined if they are a chart's, or if a
+ * port was refused.
+ */
 function portsByContainer(
   name: string,
   release: FromImages,
@@ -40,7 +43,10 @@ function portsByContainer(
   );
 }
 
-/** Ports and addresses that lead to no container. Unlike a chart's Services, these are known from the inventory. */
+/**
+ * Ports and addresses that lead to no container. Unlike a chart's Services, these are known from
+ * the inventory.
+ */
 export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
   return Object.entries(inventory.releases ?? {}).flatMap(([name, release = {}]) => {
     const at: Path = ["releases", name];
@@ -93,8 +99,8 @@ export function deadEndFindings({ inventory, isRefused }: Draft): Finding[] {
 }
 
 /**
- * What keeps `externalTrafficPolicy` from working. A chart's selectors, and where its pods run, are checked when the
- * Services are created.
+ * What keeps `externalTrafficPolicy` from working. A chart's selectors, and where its pods run, are
+ * checked when the Services are created.
  */
 export function policyFindings(draft: Draft): Finding[] {
   const containers = draftContainers(draft);

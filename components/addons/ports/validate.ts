@@ -20,7 +20,10 @@ function listeningHosts({ hosts }: Draft, exposed: ExposedPort): readonly DraftH
   return [...entryHostsOf(hosts, exposed), ...nodes];
 }
 
-/** Only 80, 443 and node ports, to which others have to give way. Any other clash is reported once, at the release. */
+/**
+ * Only 80, 443 and node ports, to which others have to give way. Any other clash is reported once,
+ * at the release.
+ */
 export function portsListeners(draft: Draft, host: DraftHost): Listener[] {
   return allPorts(draft).flatMap((exposed) => {
     const { release, port, nodePort } = exposed;
@@ -94,8 +97,8 @@ function tlsReason(
 }
 
 /**
- * Another release on port 80 that differs from this one only in its node port: one server does not speak both HTTP and TLS
- * on a port.
+ * Another release on port 80 that differs from this one only in its node port: one server does not
+ * speak both HTTP and TLS on a port.
  */
 function plainTwin(draft: Draft, own: ExposedPort): string | undefined {
   const containerOf = ({ release, nodePort }: ExposedPort) => {
@@ -144,7 +147,9 @@ function takenReason(
   return undefined;
 }
 
-/** What listens on a host's mesh address only. kube-proxy would silently take over its connections. */
+/**
+ * What listens on a host's mesh address only. kube-proxy would silently take over its connections.
+ */
 function userInMesh({ inventory }: Draft, { roles }: DraftHost, port: number): string | undefined {
   // Ceph's ms_bind_port_min and ms_bind_port_max.
   if (roles.includes("storage") && port >= 6800 && port <= 7568) return "Ceph (6800 to 7568)";

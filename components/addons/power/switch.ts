@@ -9,7 +9,10 @@ import { ALLOW_WAKING } from "../../host/wake-on-lan";
 
 const script = shellScripts(__dirname, "power.sh", nodeConstants);
 
-/** Stops the containers and unmounts Ceph while the storage hosts are all still up. The next boot starts them again. */
+/**
+ * Stops the containers and unmounts Ceph while the storage hosts are all still up. The next boot
+ * starts them again.
+ */
 export const SETTLE = script("end_writers");
 
 /** The delay lets the SSH answer get out. */
@@ -21,9 +24,14 @@ export const CYCLE_SECONDS = 10;
 /** How long a machine may still need to unmount its own disks after it has stopped answering. */
 export const LAST_SECONDS = 15;
 export const POLL_SECONDS = 5;
-/** Containers may take their time to stop, and servers to boot. Polling a silent machine takes up to ten seconds more. */
+/**
+ * Containers may take their time to stop, and servers to boot. Polling a silent machine takes up to
+ * ten seconds more.
+ */
 export const MAX_POLLS = 60;
-/** A machine that had power before may be starting. Then it answers sooner than one that starts now. */
+/**
+ * A machine that had power before may be starting. Then it answers sooner than one that starts now.
+ */
 const FEWER_POLLS = 20;
 
 /** One machine, and what it takes to switch it. */
@@ -43,7 +51,10 @@ export async function settle({ access, session }: SwitchedHost): Promise<undefin
   await session.run(access, { text: SETTLE }, { timeoutSeconds: stopScriptSeconds });
 }
 
-/** Shuts a settled machine down, and cuts its power when it is off. @returns a description of its state */
+/**
+ * Shuts a settled machine down, and cuts its power when it is off.
+ * @returns a description of its state
+ */
 export async function shutDown(machine: SwitchedHost): Promise<string> {
   const { access, session, found, pause } = machine;
   const mac = found?.wakingCard;

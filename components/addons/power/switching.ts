@@ -6,7 +6,10 @@ import type { Switching } from "../../host/kinds/machine/resource";
 import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
 import type { Secrets } from "../../common/secrets";
 
-/** The input `switching` of a host's Machine. It lists other hosts only while this one is declared stopped. */
+/**
+ * The input `switching` of a host's Machine. It lists other hosts only while this one is declared
+ * stopped.
+ */
 export function switchingOf(site: Site, host: Host, secrets: Secrets): pulumi.Input<Switching> {
   const { power: outlet, state } = host;
   const password =

@@ -10,7 +10,10 @@ export interface Registry {
   readonly username: string;
 }
 
-/** The stack secret with a registry's password, without "croft:". Pulumi allows no further colon in it. */
+/**
+ * The stack secret with a registry's password, without "croft:". Pulumi allows no further colon in
+ * it.
+ */
 export const passwordSetting = (host: string): string =>
   `registryPassword.${host.replace(":", "_")}`;
 

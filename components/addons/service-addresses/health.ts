@@ -9,7 +9,10 @@ const text = shellScripts(__dirname, "health.sh")("report_arp");
 /** Each is a process on every host that asks. The virtual IP and those of releases come first. */
 const MAX_ADDRESSES = 16;
 
-/** Whether a foreign device answers ARP for the virtual IP or a service address, and so takes a part of its traffic. */
+/**
+ * Whether a foreign device answers ARP for the virtual IP or a service address, and so takes a part
+ * of its traffic.
+ */
 export const addressesTopic: Topic = {
   questions(site, host) {
     const shared = sharedAddressesOf(site);
@@ -41,7 +44,10 @@ export const addressesTopic: Topic = {
   },
 };
 
-/** A Wi-Fi bridge shows a host under its own MAC, so those by which the hosts know each other count too. */
+/**
+ * A Wi-Fi bridge shows a host under its own MAC, so those by which the hosts know each other count
+ * too.
+ */
 function ownMacs(survey: Survey): Set<string> {
   const hosts = sharedAddressesOf(survey.site).hosts.map(({ address }) => address);
   return new Set(

@@ -19,8 +19,8 @@ export interface AddressesPlan {
 type Placed = Pick<Host, "roles" | "facing"> & Partial<Pick<Host, "address" | "behind">>;
 
 /**
- * The nodes on the same subnet as the addresses. A node whose `address` is a hostname is assumed to be on it. Two homes
- * can use the same subnet; then the one with more nodes is chosen.
+ * The nodes on the same subnet as the addresses. A node whose `address` is a hostname is assumed to
+ * be on it. Two homes can use the same subnet; then the one with more nodes is chosen.
  * @param stem "192.168.1"
  */
 export function announcers<Some extends Placed>(hosts: readonly Some[], stem: string): Some[] {
@@ -49,7 +49,10 @@ export function planAddresses(site: Site): AddressesPlan | undefined {
   };
 }
 
-/** The virtual IP and the service addresses, those in use first, and the hosts that may answer ARP for any of them. */
+/**
+ * The virtual IP and the service addresses, those in use first, and the hosts that may answer ARP
+ * for any of them.
+ */
 export function sharedAddressesOf(site: Site): { addresses: string[]; hosts: Host[] } {
   const virtual = site.kubernetes?.address;
   const plan = planAddresses(site);

@@ -6,11 +6,12 @@ export const namespace = "kube-metallb";
 type Workload = "controller" | "speaker";
 
 /**
- * MetalLB for layer 2. It has no webhook, which would only validate what Croft writes, and would fail every preview while
- * its pod is down.
+ * MetalLB for layer 2. It has no webhook, which would only validate what Croft writes, and would
+ * fail every preview while its pod is down.
  *
  * @param images full references, with their digests
- * @see MetalLB v0.16.2: the flags in controller/main.go and speaker/main.go, and what internal/k8s watches
+ * @see MetalLB v0.16.2: the flags in controller/main.go and speaker/main.go, and what internal/k8s
+ * watches
  */
 export function renderMetalLb({ away }: AddressesPlan, images: Readonly<Record<Workload, string>>) {
   const labels = { "pod-security.kubernetes.io/enforce": "privileged" };
@@ -25,7 +26,9 @@ export function renderMetalLb({ away }: AddressesPlan, images: Readonly<Record<W
   ];
 }
 
-/** MetalLB's address pools, and an L2Advertisement for all of them. MetalLB rejects an empty pool. */
+/**
+ * MetalLB's address pools, and an L2Advertisement for all of them. MetalLB rejects an empty pool.
+ */
 export function renderPools({ named, free }: AddressesPlan) {
   const object = (kind: string, name: string) => ({
     apiVersion: "metallb.io/v1beta1",
@@ -220,7 +223,8 @@ function speakers(image: string, away: readonly string[]) {
         image,
         args: [
           noMetrics,
-          // kubeadm labels control planes so that they would be skipped, and a small site has no other nodes.
+          // kubeadm labels control planes so that they would be skipped, and a small site has no
+          // other nodes.
           "--ignore-exclude-lb",
           `--ml-labels=${label}=speaker`,
           `--ml-bindport=${speakerPorts.members}`,

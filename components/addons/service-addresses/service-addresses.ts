@@ -52,7 +52,8 @@ export class ServiceAddresses extends pulumi.ComponentResource {
     };
     const images = { controller: image("metallb-controller"), speaker: image("metallb-speaker") };
     const metallb = addon("metallb", renderMetalLb(plan, images), args.kubernetes.ready);
-    // kubectl looks up all kinds before it applies the first object, so these cannot be applied together with their CRDs.
+    // kubectl looks up all kinds before it applies the first object, so these cannot be applied
+    // together with their CRDs.
     this.ready = [addon("pools", renderPools(plan), [metallb])];
     this.registerOutputs({});
   }

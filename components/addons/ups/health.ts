@@ -65,7 +65,10 @@ function unreadable({ address, own }: UpsPlan, output = "") {
   };
 }
 
-/** @param answer the output of upsc @see NUT's docs/nut-names.txt, and "Status data" in docs/new-drivers.txt */
+/**
+ * @param answer the output of upsc
+ * @see NUT's docs/nut-names.txt, and "Status data" in docs/new-drivers.txt
+ */
 function judgeBattery({ own, neededSeconds, shutdownSeconds }: UpsPlan, answer: string) {
   const variable = (name: string) =>
     rows(answer)

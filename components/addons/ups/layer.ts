@@ -4,7 +4,10 @@ import { planUps } from "./plan";
 import { upsSection } from "./schema";
 import { upsFindings, upsListeners, upsPasswordFaults } from "./validate";
 
-/** The packages' own services do nothing until somebody edits /etc/nut/nut.conf, which Croft leaves alone. */
+/**
+ * The packages' own services do nothing until somebody edits /etc/nut/nut.conf, which Croft leaves
+ * alone.
+ */
 const prepareUps: PreparationOf = (site, { name }) => {
   const plan = planUps(site);
   if (!plan?.hosts.some((host) => host.name === name)) return {};

@@ -1,6 +1,7 @@
 /**
- * NUT's configuration. It is not the packaged one: unattended upgrades may skip a package whose files were changed, and with
- * those files the package would generate and restart units for the driver by itself.
+ * NUT's configuration. It is not the packaged one: unattended upgrades may skip a package whose
+ * files were changed, and with those files the package would generate and restart units for the
+ * driver by itself.
  */
 export const nutFolder = "/etc/nut/croft";
 
@@ -11,7 +12,10 @@ export const scripts = {
   watch: `${scriptFolder}/watch.sh`,
   hold: `${scriptFolder}/hold-ceph.sh`,
   release: `${scriptFolder}/release-ceph.sh`,
-  /** systemd runs it when all processes have ended and the disks are read-only. @see systemd-shutdown(8) */
+  /**
+   * systemd runs it when all processes have ended and the disks are read-only.
+   * @see systemd-shutdown(8)
+   */
   cut: "/usr/lib/systemd/system-shutdown/croft-ups",
 };
 
@@ -25,7 +29,9 @@ export const units = {
   recovery: "croft-ups-recovery.service",
 };
 
-/** upsmon creates it when it starts a shutdown. It is in /run, so that no later shutdown finds it. */
+/**
+ * upsmon creates it when it starts a shutdown. It is in /run, so that no later shutdown finds it.
+ */
 export const powerDownFlag = "/run/croft-ups-power-down";
 
 /** Exists from just before Ceph gets its flags until they are removed. */

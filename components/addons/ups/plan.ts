@@ -9,7 +9,10 @@ import type { OwnUps } from "./schema";
 /** The name of the site's own UPS on its server. */
 export const upsName = "ups";
 
-/** Until every host has begun: the polls of driver and upsmon, and the 15 seconds of upsmon's HOSTSYNC. */
+/**
+ * Until every host has begun: the polls of driver and upsmon, and the 15 seconds of upsmon's
+ * HOSTSYNC.
+ */
 const NOTICE_SECONDS = 30;
 /** For unmounting and syncing, after the containers have stopped. */
 const UNMOUNT_SECONDS = 30;
@@ -21,11 +24,16 @@ export interface UpsPlan {
   readonly address: string;
   /** @default absent: the NUT server is somebody else's */
   readonly own?: OwnUps;
-  /** Those that shut down, in name order. `offline` and `stopped` ones are among them, so declaring that changes no file. */
+  /**
+   * Those that shut down, in name order. `offline` and `stopped` ones are among them, so declaring
+   * that changes no file.
+   */
   readonly hosts: readonly Host[];
   /** The same in the order of shutting down. */
   readonly stages: readonly (readonly Host[])[];
-  /** Names of those that set Ceph's flags and remove them. Each does, since any of them may be dead. */
+  /**
+   * Names of those that set Ceph's flags and remove them. Each does, since any of them may be dead.
+   */
   readonly flagHolders: readonly string[];
   /** The host that times an outage and exposes the metrics. @default absent: neither is needed */
   readonly watcher?: Host;

@@ -20,7 +20,9 @@ export const primaryLogin = (secret: string): Login => ({
   role: "primary",
 });
 
-/** No secret: this login only makes the primary wait, for 15 seconds at most. Reading needs none. */
+/**
+ * No secret: this login only makes the primary wait, for 15 seconds at most. Reading needs none.
+ */
 export const secondaryLogin: Login = {
   user: "secondary",
   password: "secondary",
@@ -47,7 +49,8 @@ export function renderUsers(logins: readonly Login[]): string {
 }
 
 /**
- * upsmon exits after its SHUTDOWNCMD, and takes its unit's processes with it, so the shutdown gets a unit of its own.
+ * upsmon exits after its SHUTDOWNCMD, and takes its unit's processes with it, so the shutdown gets
+ * a unit of its own.
  * @param address "ups@nas"
  * @see upsmon.conf(5)
  */

@@ -51,7 +51,10 @@ const onCeph = (hold: boolean) =>
 /** By path. */
 export const cephScripts = { [scripts.hold]: onCeph(true), [scripts.release]: onCeph(false) };
 
-/** It does not ask whether mains power is back: the hosts are off, and only a power cycle starts them. */
+/**
+ * It does not ask whether mains power is back: the hosts are off, and only a power cycle starts
+ * them.
+ */
 export const cutScript = `#!/bin/sh
 export NUT_CONFPATH=${nutFolder}
 [ ! -e ${powerDownFlag} ] || exec /sbin/upsdrvctl shutdown
@@ -78,14 +81,18 @@ WantedBy=multi-user.target
 const udevMarker = "/run/croft-ups-udev";
 
 /**
- * The driver opens the device as the user nut, and Debian 13's package does not apply its udev rules to a UPS that is already
- * plugged in. Once is enough, while the driver may restart every few seconds. A host without udev has nothing to report.
+ * The driver opens the device as the user nut, and Debian 13's package does not apply its udev
+ * rules to a UPS that is already plugged in. Once is enough, while the driver may restart every few
+ * seconds. A host without udev has nothing to report.
  */
 const applyUdevRules =
   `[ -e ${udevMarker} ] || { udevadm control --reload 2>/dev/null && ` +
   `timeout 20 udevadm trigger --settle --subsystem-match=usb --action=change && touch ${udevMarker}; }`;
 
-/** The binaries in /lib/nut are those that the wrappers in /sbin start if /etc/nut/nut.conf allows it. */
+/**
+ * The binaries in /lib/nut are those that the wrappers in /sbin start if /etc/nut/nut.conf allows
+ * it.
+ */
 export const unitTexts = {
   // It forks once it has found the UPS, so a missing one fails the start.
   driver: daemon("NUT's driver for the UPS", [

@@ -37,7 +37,8 @@ export type Ups = (OwnUps | ForeignUps) & {
 export const defaultDriver = "usbhid-ups";
 
 /**
- * Many CyberPower models round these down to whole minutes, so the driver's own 20 and 30 seconds would cut the power at once.
+ * Many CyberPower models round these down to whole minutes, so the driver's own 20 and 30 seconds
+ * would cut the power at once.
  * @see usbhid-ups(8)
  */
 export const defaultDelays = { offdelay: 60, ondelay: 120 };

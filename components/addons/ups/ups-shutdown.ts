@@ -50,11 +50,12 @@ const paths = {
 const forNut = { owner: "root:nut", mode: "0640" };
 
 /**
- * Shuts the site down in a long power outage, without the workstation. docs/power.md#ups describes the steps.
+ * Shuts the site down in a long power outage, without the workstation. docs/power.md#ups describes
+ * the steps.
  *
- * Creates, on each host that the UPS powers: the scripts; upsmon's configuration and service; the socket that shows whether
- * it still writes. On Ceph's administrators, the service that removes the flags. On the UPS's host, NUT's users, driver and
- * server. On one host, the watcher.
+ * Creates, on each host that the UPS powers: the scripts; upsmon's configuration and service; the
+ * socket that shows whether it still writes. On Ceph's administrators, the service that removes the
+ * flags. On the UPS's host, NUT's users, driver and server. On one host, the watcher.
  *
  * Delete removes all of them, and keeps NUT's packages.
  */

@@ -73,7 +73,8 @@ function sourceFindings(draft: Draft): Finding[] {
         `${own.name} is one of the hosts that shut down; write \`host: ${own.name}\` instead`,
       ),
     ];
-  // After a shutdown that the server knows nothing of, nobody would cut the power, and the hosts would stay off.
+  // After a shutdown that the server knows nothing of, nobody would cut the power, and the hosts
+  // would stay off.
   return (["driver", "port", "options", "shutdownAfter"] as const)
     .filter(has)
     .map((field) =>

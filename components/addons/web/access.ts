@@ -16,7 +16,10 @@ interface Connection {
 export const isRentedBalancer = ({ roles, facing }: Connection["hosts"][number]): boolean =>
   facing === "internet" && roles.includes("load-balancer");
 
-/** Whether requests from the internet may arrive at Traefik, as far as the inventory shows. Croft cannot see the router. */
+/**
+ * Whether requests from the internet may arrive at Traefik, as far as the inventory shows. Croft
+ * cannot see the router.
+ */
 export function hasWayIn({ hosts, endpoint, expectsVisitors, tunnel }: Connection): boolean {
   const hasPublicAddress = hosts.some(
     ({ facing, address = "", ssh = "" }) =>

@@ -30,8 +30,9 @@ export interface AcmeCertificatesArgs {
 /**
  * The web apps' certificates from an ACME CA, such as Let's Encrypt.
  *
- * Creates: on each control plane, the service that renews them; a Service and an Ingress for HTTP-01 challenges; a
- * Certificate for each host name. With a DNS provider, one wildcard Certificate covers all web apps instead.
+ * Creates: on each control plane, the service that renews them; a Service and an Ingress for
+ * HTTP-01 challenges; a Certificate for each host name. With a DNS provider, one wildcard
+ * Certificate covers all web apps instead.
  *
  * Delete removes them. The CA keeps the account.
  */

@@ -8,7 +8,10 @@ import { caBundle } from "../../releases/containers/site-ca";
 
 const path = "/etc/croft/site-ca.crt";
 
-/** The bundle is made at every boot, so it follows the distribution's CAs. The host itself does not trust the site's. */
+/**
+ * The bundle is made at every boot, so it follows the distribution's CAs. The host itself does not
+ * trust the site's.
+ */
 const unitText = `[Unit]
 Description=CA bundle for containers that trust the site's CA
 Before=kubelet.service
@@ -23,7 +26,10 @@ ExecStart=/bin/sh -c 'cat /etc/ssl/certs/ca-certificates.crt ${path} >${caBundle
 WantedBy=multi-user.target
 `;
 
-/** Gives each worker the file that containers with `trustSiteCa` mount. @param content the root certificate, PEM */
+/**
+ * Gives each worker the file that containers with `trustSiteCa` mount.
+ * @param content the root certificate, PEM
+ */
 export function caBundles(
   name: string,
   workers: readonly ManagedHost[],

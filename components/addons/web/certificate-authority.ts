@@ -19,7 +19,8 @@ export interface AppCertificate {
 /**
  * The site's own CA for the web apps.
  *
- * Creates: its key and root certificate, valid for ten years and for one domain; for each host name a key and a certificate.
+ * Creates: its key and root certificate, valid for ten years and for one domain; for each host name
+ * a key and a certificate.
  *
  * Delete removes them from the state.
  */
@@ -56,8 +57,8 @@ export class PageAuthority extends pulumi.ComponentResource {
         ...authorityLifetime,
         allowedUses: ["digital_signature", "cert_signing"],
       },
-      // So the state keeps the domain that the CA was created for. It has none for a CA whose root has no name constraints,
-      // and which devices already trust.
+      // So the state keeps the domain that the CA was created for. It has none for a CA whose root
+      // has no name constraints, and which devices already trust.
       { ...within, ignoreChanges: ["subject"] },
     );
     const domain = root.subject.apply((subject) => {
@@ -96,7 +97,10 @@ export class PageAuthority extends pulumi.ComponentResource {
   }
 }
 
-/** The URNs of the CA's key and template. With the same key, the former root would still vouch for whatever the new one signs. */
+/**
+ * The URNs of the CA's key and template. With the same key, the former root would still vouch for
+ * whatever the new one signs.
+ */
 const rootPattern = "**PageAuthority$tls**::web";
 
 /** @param permitted empty if the root is valid for all names */

@@ -4,7 +4,10 @@ import { suggest } from "#inventory/suggest";
 /** Where lego describes its providers. */
 export const providersManual = "https://go-acme.github.io/lego/dns/";
 
-/** What `--dns` takes in the lego of artifacts/versions.ts, except "manual", which waits for a person. */
+/**
+ * What `--dns` takes in the lego of artifacts/versions.ts, except "manual", which waits for a
+ * person.
+ */
 export const dnsProviders: readonly string[] = `
   abion acme-dns acmedns active24 alidns aliesa allinkl alwaysdata anexia artfiles arvancloud auroradns autodns axelname
   azion azuredns baiducloud beget binarylane bindman bluecat bluecatv2 bookmyname bunny checkdomain civo clouddns
@@ -27,7 +30,10 @@ export const dnsProviders: readonly string[] = `
   .trim()
   .split(/\s+/);
 
-/** For providers that are common in homes: the sets of variables that each can authenticate with, the usual one first. */
+/**
+ * For providers that are common in homes: the sets of variables that each can authenticate with,
+ * the usual one first.
+ */
 export const logins: Readonly<Record<string, readonly (readonly string[])[]>> = {
   cloudflare: [
     ["CLOUDFLARE_DNS_API_TOKEN"],

@@ -7,7 +7,9 @@ import { loginFile, traefik } from "./render";
 import { renderLogin } from "./render-access";
 import { lacksPassword, usersOf } from "./validate";
 
-/** The Secret with the login's middlewares, for a site that has a login and no `userPasswordFaults`. */
+/**
+ * The Secret with the login's middlewares, for a site that has a login and no `userPasswordFaults`.
+ */
 export function loginSecret(site: Site, secrets: Secrets) {
   const { authentication, domain } = site.web!;
   const users = usersOf(site);

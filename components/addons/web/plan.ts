@@ -23,7 +23,9 @@ import { isDeclaredStopped } from "../../releases/containers/containers";
 
 /** What is needed to issue the certificate of a host name. */
 export interface CertifiedApp {
-  /** Names its resources: see `hostId`. For a web app outside the cluster, it is the app's own name. */
+  /**
+   * Names its resources: see `hostId`. For a web app outside the cluster, it is the app's own name.
+   */
   readonly id: string;
   /** The release in whose namespace it is kept. @default absent: it is in Traefik's */
   readonly release?: string;
@@ -55,7 +57,10 @@ export interface WebAppPlan {
   readonly at: string;
 }
 
-/** What is outside the Ingresses, so that Traefik reads it from files: the routes of `web.pages`, and all middlewares. */
+/**
+ * What is outside the Ingresses, so that Traefik reads it from files: the routes of `web.pages`,
+ * and all middlewares.
+ */
 export interface OutsidePlan {
   /** In name order, each with its fully qualified name: "files.home.internal". May be empty. */
   readonly pages: readonly (OutsideWebApp & { readonly host: string })[];
@@ -69,11 +74,14 @@ export interface OutsidePlan {
 
 export interface WebPlan {
   /**
-   * The address that clients connect to: the virtual IP, or the address of a balancer, or of a worker on a site without
-   * balancers.
+   * The address that clients connect to: the virtual IP, or the address of a balancer, or of a
+   * worker on a site without balancers.
    */
   readonly front: string;
-  /** Mesh addresses of the balancers, which pass their clients' addresses to Traefik by the PROXY protocol. */
+  /**
+   * Mesh addresses of the balancers, which pass their clients' addresses to Traefik by the PROXY
+   * protocol.
+   */
   readonly balancers: readonly string[];
   /** In the releases' order. */
   readonly pages: readonly WebAppPlan[];
@@ -89,9 +97,15 @@ export interface WebPlan {
   readonly outside: OutsidePlan;
   /** @default absent: no web app has a login */
   readonly authentication?: Authentication;
-  /** The ACME CA that issues the certificates, and where its challenges come in. @default absent: the site's own CA */
+  /**
+   * The ACME CA that issues the certificates, and where its challenges come in.
+   * @default absent: the site's own CA
+   */
   readonly acme?: Acme & {
-    /** Mesh address of the first balancer, or of the first worker with Traefik on a site without balancers. */
+    /**
+     * Mesh address of the first balancer, or of the first worker with Traefik on a site without
+     * balancers.
+     */
     readonly through: string;
   };
 }
@@ -132,8 +146,9 @@ export function planWeb(site: Site): WebPlan | undefined {
 }
 
 /**
- * "wiki" for the first host name of the release wiki, and "wiki.docs" for its host name "docs". So a release keeps its
- * resources and its certificate when it gets more routes. No release has a dot in its name.
+ * "wiki" for the first host name of the release wiki, and "wiki.docs" for its host name "docs". So
+ * a release keeps its resources and its certificate when it gets more routes. No release has a dot
+ * in its name.
  */
 function hostId({ name, pages }: Release, page: Page): string {
   return page.name === pages[0]!.name ? name : `${name}.${labelOf(page)}`;
@@ -166,8 +181,9 @@ function routesOf(release: Release, web: Web): Omit<WebAppPlan, "priority">[] {
 }
 
 /**
- * The certificate of a host name belongs to the route whose path sorts first, which is the one without a path if there is
- * one. So it stays where it is when releases are reordered, or when another release adds a path.
+ * The certificate of a host name belongs to the route whose path sorts first, which is the one
+ * without a path if there is one. So it stays where it is when releases are reordered, or when
+ * another release adds a path.
  */
 function certifiedApps(releases: readonly Release[], domain: string): CertifiedApp[] {
   const all = releases.flatMap((release) => release.pages.map((page) => ({ release, page })));
@@ -183,7 +199,9 @@ function certifiedApps(releases: readonly Release[], domain: string): CertifiedA
     }));
 }
 
-/** Where a web app is served and to whom, and for one outside the cluster, the `url` of its server. */
+/**
+ * Where a web app is served and to whom, and for one outside the cluster, the `url` of its server.
+ */
 export type Route = Pick<WebAppPlan, "host" | "path" | "from" | "login"> &
   Partial<Pick<OutsideWebApp, "url"> & Pick<WebAppPlan, "release" | "service">>;
 
@@ -213,7 +231,10 @@ export function webAppHosts(site: Site): string[] {
   return [...new Set(webAppRoutes(site).map(({ host }) => host))];
 }
 
-/** The names in the certificate of a site with a DNS provider. The domain itself is among them only if a web app has it. */
+/**
+ * The names in the certificate of a site with a DNS provider. The domain itself is among them only
+ * if a web app has it.
+ */
 export function wildcardNames(site: Site): string[] {
   const { domain } = site.web!;
   return [`*.${domain}`, ...webAppHosts(site).filter((host) => host === domain)];
@@ -222,10 +243,16 @@ export function wildcardNames(site: Site): string[] {
 export const urlOf = ({ host, path = "/" }: Pick<Route, "host" | "path">): string =>
   `https://${host}${path}`;
 
-/** The path at which a web app is probed. Behind a login, only an exempt one leads to the application. */
+/**
+ * The path at which a web app is probed. Behind a login, only an exempt one leads to the
+ * application.
+ */
 export const probePathOf = ({ path = "/", login }: Route): string => login?.except?.[0] ?? path;
 
-/** The stack output `pages`. A release's first route has the release's name, and the others names like "wiki.docs/api". */
+/**
+ * The stack output `pages`. A release's first route has the release's name, and the others names
+ * like "wiki.docs/api".
+ */
 export function webAppUrls(site: Site): Record<string, string> {
   const { releases, web } = site;
   const namedRoutesOf = (release: Release) => [
@@ -247,7 +274,10 @@ export function webAppUrls(site: Site): Record<string, string> {
   ]);
 }
 
-/** The variables that the provider's usual credentials still lack; none if any of its sets is complete, or if it is not known. */
+/**
+ * The variables that the provider's usual credentials still lack; none if any of its sets is
+ * complete, or if it is not known.
+ */
 export function missingDnsVariables({ web }: Site, known: readonly string[]): string[] {
   const sets = logins[web?.acme?.dns?.provider ?? ""] ?? [];
   const missing = sets.map((names) => names.filter((name) => !known.includes(name)));
@@ -290,8 +320,10 @@ export function webArtifactFaults(site: Site, sources: ArtifactSources): Compone
 }
 
 /**
- * A fault if a web app's chart does not have its Service, which is known once Helm has rendered the chart.
- * @param objects names by kind and version, as the release reports them: `{ "Service/v1": ["wiki/wiki"] }`
+ * A fault if a web app's chart does not have its Service, which is known once Helm has rendered the
+ * chart.
+ * @param objects names by kind and version, as the release reports them:
+ * `{ "Service/v1": ["wiki/wiki"] }`
  */
 export function serviceFaults(
   { at, service }: WebAppPlan,

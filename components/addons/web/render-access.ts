@@ -6,8 +6,8 @@ import type { Authentication } from "./access-schema";
 import type { Route } from "./plan";
 
 /**
- * The names of the middlewares in front of a route, in order. A client from the internet is refused before it can try a
- * password.
+ * The names of the middlewares in front of a route, in order. A client from the internet is refused
+ * before it can try a password.
  * @param exempt whether it is for the paths that need no login
  */
 export function middlewaresOf(
@@ -21,7 +21,10 @@ export function middlewaresOf(
   ];
 }
 
-/** The headers from which an application learns who has logged in. CGI and PHP read an underscore as a hyphen. */
+/**
+ * The headers from which an application learns who has logged in. CGI and PHP read an underscore as
+ * a hyphen.
+ */
 function vouchedHeaders(authentication: Authentication | undefined): string[] {
   if (authentication === undefined || "users" in authentication) return [];
   return [
@@ -30,10 +33,11 @@ function vouchedHeaders(authentication: Authentication | undefined): string[] {
 }
 
 /**
- * A regular expression for the paths at and below `prefixes` that no backend can take for a path elsewhere. Traefik has
- * resolved "." and ".." by then, but backends also know "..;", "..%2F", "..\\" and doubly encoded forms. So it matches no
- * path with two dots in a row, a backslash, a control character, invalid UTF-8, or an encoded slash or percent sign.
- * Traefik matches it with a path in which only reserved characters are still encoded, in upper case.
+ * A regular expression for the paths at and below `prefixes` that no backend can take for a path
+ * elsewhere. Traefik has resolved "." and ".." by then, but backends also know "..;", "..%2F",
+ * "..\\" and doubly encoded forms. So it matches no path with two dots in a row, a backslash, a
+ * control character, invalid UTF-8, or an encoded slash or percent sign. Traefik matches it with a
+ * path in which only reserved characters are still encoded, in upper case.
  *
  * @see pkg/muxer/http/mux.go of Traefik 3.7, withRoutingPath
  */
@@ -50,7 +54,8 @@ export function exemptPrefixes(text: string): string[] {
 }
 
 /**
- * Traefik's file with the middlewares `login` and, for a service that vouches with headers, `anonymous`.
+ * Traefik's file with the middlewares `login` and, for a service that vouches with headers,
+ * `anonymous`.
  * @param realm what browsers remember a password for @param passwords of all users, by name
  * @see doc.traefik.io, "Middlewares": "BasicAuth", "ForwardAuth", "Headers"
  */
@@ -84,7 +89,10 @@ interface Bcrypt {
   encodeBase64(bytes: Uint8Array, length: number): string;
 }
 
-/** A random salt would differ in every preview. The cost is that of `htpasswd -B`, since Traefik pays it for each request. */
+/**
+ * A random salt would differ in every preview. The cost is that of `htpasswd -B`, since Traefik
+ * pays it for each request.
+ */
 function hashOf(password: string, realm: string, user: string): string {
   // Most sites have no users, and need not load it.
   const bcrypt = createRequire(__filename)("bcryptjs") as Bcrypt;

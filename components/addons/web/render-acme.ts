@@ -12,20 +12,27 @@ const service = "certificates";
 /** lego listens here, on that host's mesh address and only during the request. */
 const port = 8406;
 
-/** Where lego's own release is unpacked. Debian's builds lack many DNS providers, Cloudflare among them. */
+/**
+ * Where lego's own release is unpacked. Debian's builds lack many DNS providers, Cloudflare among
+ * them.
+ */
 export const legoFolder = "/usr/local/lib/croft/lego";
 
 /** The DNS provider's variables; secret. */
 export const variablesFile = "/etc/croft/dns-provider";
 
-/** That file, for `wildcard.sh`. @param variables with names that have passed `dnsVariableFaults` */
+/**
+ * That file, for `wildcard.sh`. @param variables with names that have passed `dnsVariableFaults`
+ */
 export function renderVariables(variables: Readonly<Record<string, string>>): string {
   const names = Object.keys(variables).sort();
   const lines = names.map((name) => `export ${name}=${quote(variables[name]!)}\n`);
   return `${lines.join("")}secrets=${quote(names.join(" "))}\n`;
 }
 
-/** What `certificates.sh` reads, and the script itself, by path. None for a site with its own CA. */
+/**
+ * What `certificates.sh` reads, and the script itself, by path. None for a site with its own CA.
+ */
 export function renderRenewalFiles(
   { acme }: WebPlan,
   { meshAddress }: Host,
@@ -84,13 +91,14 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Routes HTTP-01 challenges for any hostname to the Service, which has no pods: `certificates.sh` sets its endpoint.
+ * Routes HTTP-01 challenges for any hostname to the Service, which has no pods: `certificates.sh`
+ * sets its endpoint.
  * @see doc.traefik.io, "Traefik & Kubernetes with Ingress", "Annotations"
  */
 export function renderChallengeRoute({ pages }: WebPlan) {
-  // The priority of other routes is the length of their rule. For a web app, which must rank lower, that is the length of
-  // its hostname plus 27. For cert-manager's route to a challenge, which must rank higher, it is the length plus at least
-  // 91.
+  // The priority of other routes is the length of their rule. For a web app, which must rank lower,
+  // that is the length of its hostname plus 27. For cert-manager's route to a challenge, which must
+  // rank higher, it is the length plus at least 91.
   const priority = Math.max(90, ...pages.map(({ host }) => host.length + 28));
   const metadata = { name: service, namespace: traefik };
   const backend = { service: { name: service, port: { number: 80 } } };

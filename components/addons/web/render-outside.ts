@@ -11,8 +11,9 @@ import { refusal } from "./render-tunnel";
 type App = OutsidePlan["pages"][number];
 
 /**
- * The ConfigMap with the middleware `home`, and with Traefik's routes to web apps outside the cluster. An Ingress can neither
- * define a middleware nor skip the verification of a backend's certificate.
+ * The ConfigMap with the middleware `home`, and with Traefik's routes to web apps outside the
+ * cluster. An Ingress can neither define a middleware nor skip the verification of a backend's
+ * certificate.
  * @see doc.traefik.io, "Routing Configuration", "File"
  */
 export function renderOutside(

@@ -41,7 +41,10 @@ const steps = {
   Firefox: "Import it in Settings, Privacy & Security, View Certificates, Authorities.",
 };
 
-/** Static HTML with a link to each web app. @param authority the root certificate of the site's own CA, PEM */
+/**
+ * Static HTML with a link to each web app.
+ * @param authority the root certificate of the site's own CA, PEM
+ */
 export function renderStartPage(site: Site, authority: string | undefined): string {
   const links = webAppRoutes(site)
     .filter(({ host }) => host !== site.web!.domain)

@@ -1,6 +1,6 @@
 /**
- * What Traefik answers on a tunnel's entry point besides the public routes. The middleware `home` cannot decide there, since the
- * connector is a pod, and so at home.
+ * What Traefik answers on a tunnel's entry point besides the public routes. The middleware `home`
+ * cannot decide there, since the connector is a pod, and so at home.
  */
 import { tunnelEntryPoint } from "../../kubernetes/ingress-class";
 import type { WebAppPlan } from "./plan";
@@ -43,12 +43,18 @@ function refusing(
   };
 }
 
-/** Refuses what no route on this entry point takes, so that a visitor cannot tell a private name from an unknown one. */
+/**
+ * Refuses what no route on this entry point takes, so that a visitor cannot tell a private name
+ * from an unknown one.
+ */
 export const refusingOthers = refusing(name, 1, {
   paths: [{ path: "/", pathType: "Prefix", backend }],
 });
 
-/** Refuses a private route at its own priority. A public one above it would otherwise get its requests. */
+/**
+ * Refuses a private route at its own priority. A public one above it would otherwise get its
+ * requests.
+ */
 export const renderRefusal = (app: WebAppPlan) =>
   refusing(`${ingressName(app)}-${name}`, app.priority, {
     host: app.host,

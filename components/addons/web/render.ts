@@ -24,8 +24,8 @@ export const outsideRoutes = { name: "outside", mountPath: "/outside" };
 export const loginFile = "login";
 
 /**
- * An Ingress that names no entry point gets the default ones, so only those that name the tunnel's are served there. It trusts no
- * forwarding header.
+ * An Ingress that names no entry point gets the default ones, so only those that name the tunnel's
+ * are served there. It trusts no forwarding header.
  */
 const tunnelArgs = [
   "--entrypoints.http.asdefault=true",
@@ -50,7 +50,8 @@ export function renderTraefik(plan: WebPlan, image: string) {
     ? { projected: { sources: [{ configMap }, { secret: { name: loginFile } }] } }
     : { configMap };
   return {
-    // Pulumi would wait for the pod of a node that is off. The Ingresses wait for a working Traefik instead.
+    // Pulumi would wait for the pod of a node that is off. The Ingresses wait for a working Traefik
+    // instead.
     metadata: {
       name: traefik,
       namespace: traefik,
@@ -91,14 +92,16 @@ export function renderTraefik(plan: WebPlan, image: string) {
                 ...(acme === undefined ? [] : ["--entrypoints.http.allowacmebypass=true"]),
                 `--entrypoints.https.address=:${ports.https}`,
                 "--entrypoints.https.http.tls=true",
-                // Applies to an entire request. The default of a minute cuts off the upload of a video.
+                // Applies to an entire request. The default of a minute cuts off the upload of a
+                // video.
                 "--entrypoints.https.transport.respondingtimeouts.readtimeout=12h",
                 ...(outside.hasTunnel ? tunnelArgs : []),
                 ...(balancers.length === 0
                   ? []
                   : [`--entrypoints.https.proxyprotocol.trustedips=${balancers.join(",")}`]),
               ],
-              // Ports of the host and not of a Service: kube-proxy would put its own address in place of the client's.
+              // Ports of the host and not of a Service: kube-proxy would put its own address in
+              // place of the client's.
               ports: [
                 { name: "http", containerPort: ports.http, hostPort: 80 },
                 { name: "https", containerPort: ports.https, hostPort: 443 },
@@ -124,8 +127,8 @@ export function renderTraefik(plan: WebPlan, image: string) {
 const read = ["get", "list", "watch"];
 
 /**
- * What Traefik reads of the cluster. It needs the Secrets of all namespaces, since a certificate is in the namespace of
- * its Ingress.
+ * What Traefik reads of the cluster. It needs the Secrets of all namespaces, since a certificate is
+ * in the namespace of its Ingress.
  */
 export const rules = [
   { apiGroups: [""], resources: ["nodes", "secrets", "services"], verbs: read },
@@ -137,7 +140,10 @@ export const rules = [
 /** No web app outside the cluster has a dot in its name. */
 export const startPageId = `${traefik}.start`;
 
-/** The start page, the web apps outside the cluster and the hosts of charts' Ingresses, whose certificates are in Traefik's namespace. */
+/**
+ * The start page, the web apps outside the cluster and the hosts of charts' Ingresses, whose
+ * certificates are in Traefik's namespace.
+ */
 export function outsideApps({
   outside,
   startPage,
@@ -157,26 +163,31 @@ export function outsideApps({
   return all.map(({ name, host }) => ({ id: name, namespace: traefik, host }));
 }
 
-/** The Secret in Traefik's namespace with the wildcard certificate, on a site with a DNS provider. */
+/**
+ * The Secret in Traefik's namespace with the wildcard certificate, on a site with a DNS provider.
+ */
 export const wildcardName = "wildcard";
 
 /**
- * Name of a web app's Ingress, and of the Secret with its certificate from the site's CA. The chart may have an Ingress
- * with the release's own name.
+ * Name of a web app's Ingress, and of the Secret with its certificate from the site's CA. The chart
+ * may have an Ingress with the release's own name.
  */
 export function ingressName({ id }: CertifiedApp | WebAppPlan): string {
   return `${id.replace(/\/.*/, (path) => `.${shortHash(path)}`)}-page`;
 }
 
 /**
- * Name of the Secret with a web app's ACME certificate. It differs from `ingressName`, since the Secret from the site's
- * CA is deleted only after this one is created.
+ * Name of the Secret with a web app's ACME certificate. It differs from `ingressName`, since the
+ * Secret from the site's CA is deleted only after this one is created.
  */
 export function certificateName({ id }: CertifiedApp): string {
   return `${id}-certificate`;
 }
 
-/** The paths of an Ingress for a route. Traefik compares a prefix by characters, so "/api" would match /apis too. */
+/**
+ * The paths of an Ingress for a route. Traefik compares a prefix by characters, so "/api" would
+ * match /apis too.
+ */
 export function ingressPaths<Backend>({ path }: Route, backend: Backend) {
   return [
     ...(path === undefined ? [] : [{ path, pathType: "Exact", backend }]),
@@ -207,8 +218,8 @@ export function routerAnnotations(
 }
 
 /**
- * @param secretName where its certificate is; undefined if another Ingress names it, since Traefik then finds it by the
- * host name
+ * @param secretName where its certificate is; undefined if another Ingress names it, since Traefik
+ * then finds it by the host name
  */
 export function renderIngress(
   app: WebAppPlan,
@@ -221,7 +232,8 @@ export function renderIngress(
     ...middlewaresOf(app, authentication),
     ...(app.id === startPageId ? ["uncached"] : []),
   ];
-  // The rule for the exact path is shorter than that for "/", so it cannot have the default priority.
+  // The rule for the exact path is shorter than that for "/", so it cannot have the default
+  // priority.
   const annotations = {
     ...((path !== undefined || middlewares.length > 0 || throughTunnel) &&
       routerAnnotations(entryPointsOf(throughTunnel), middlewares, app.priority)),
@@ -238,8 +250,8 @@ export function renderIngress(
 }
 
 /**
- * The Ingress for the paths of a web app that need no login. It ranks just above the app's own, and below every route with
- * a longer path.
+ * The Ingress for the paths of a web app that need no login. It ranks just above the app's own, and
+ * below every route with a longer path.
  */
 export function renderExemptIngress(app: WebAppPlan, authentication: Authentication | undefined) {
   const { namespace, host, login } = app;
@@ -262,8 +274,8 @@ export function renderExemptIngress(app: WebAppPlan, authentication: Authenticat
 }
 
 /**
- * An Ingress without a backend. Traefik loads only the certificates that some Ingress of their namespace names, and then
- * uses them for all routes.
+ * An Ingress without a backend. Traefik loads only the certificates that some Ingress of their
+ * namespace names, and then uses them for all routes.
  * @param secrets names of Secrets in Traefik's namespace, by the hostname of their certificate
  */
 export function renderKeyring(secrets: Readonly<Record<string, string>>) {

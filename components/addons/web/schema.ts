@@ -22,7 +22,9 @@ export interface Web {
   readonly pages?: readonly OutsideWebApp[];
   /** @default absent: it has none */
   readonly startPage?: boolean;
-  /** Who may visit the web apps of releases that do not say it themselves. @default absent: `home` */
+  /**
+   * Who may visit the web apps of releases that do not say it themselves. @default absent: `home`
+   */
   readonly from?: Audience;
   /** Further networks that count as home, CIDR. @default absent: none */
   readonly homeNetworks?: readonly string[];
@@ -50,7 +52,10 @@ export interface Acme {
   readonly server: string;
   /** Email address of the site's ACME account. */
   readonly email: string;
-  /** CA certificates for verifying the ACME server itself, PEM. @default absent: the system's trust store */
+  /**
+   * CA certificates for verifying the ACME server itself, PEM.
+   * @default absent: the system's trust store
+   */
   readonly authority?: string;
   /** For one wildcard certificate by DNS-01. @default absent: one for each web app, by HTTP-01 */
   readonly dns?: {
@@ -79,7 +84,10 @@ const certificates = text((value) =>
     : "is not a certificate; write its PEM text, from -----BEGIN CERTIFICATE----- on",
 );
 
-/** Cloudflare's and Quad9's. A DNS server at home may serve the domain itself, and so hide the provider's records. */
+/**
+ * Cloudflare's and Quad9's. A DNS server at home may serve the domain itself, and so hide the
+ * provider's records.
+ */
 const publicResolvers = ["1.1.1.1", "9.9.9.9"];
 
 const resolver = text((value) => {
@@ -97,7 +105,8 @@ const backend = text((value) => {
   const [host, { origin, pathname }] = [hostOf(value), new URL(value)];
   if (isLoopback(host) || specialRangeOf(host) !== undefined)
     return `${host} cannot be reached from a pod; write one like ${exampleBackend}`;
-  // Pods resolve names differently from hosts, and the web app's own name would cause a routing loop.
+  // Pods resolve names differently from hosts, and the web app's own name would cause a routing
+  // loop.
   if (parseAddress(host) === undefined)
     return `${host} is not an IP address; write one like ${exampleBackend}`;
   return pathname === "/"
@@ -183,7 +192,10 @@ const schema = z
       "uses ports 80 and 443 on the load balancers and on every worker.",
   );
 
-/** The domain of a site with a `dnsProvider` may have a public website elsewhere. @param web as it is written */
+/**
+ * The domain of a site with a `dnsProvider` may have a public website elsewhere.
+ * @param web as it is written
+ */
 export const hasStartPage = (web: {
   readonly startPage?: unknown;
   readonly dnsProvider?: unknown;

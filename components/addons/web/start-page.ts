@@ -13,7 +13,10 @@ import { priorityOf } from "./priority";
 import { renderIngress, startPageId, traefik } from "./render";
 import { certificateFile, renderStartPage } from "./render-start-page";
 
-/** Creates the Deployment, Service and Ingress of the start page. @param authority the root certificate of the site's own CA */
+/**
+ * Creates the Deployment, Service and Ingress of the start page.
+ * @param authority the root certificate of the site's own CA
+ */
 export function startPage(
   name: string,
   { site, artifacts }: { readonly site: Site; readonly artifacts: ArtifactSources },
@@ -32,7 +35,10 @@ const [name, port] = ["start-page", 8080];
 const metadata = { name, namespace: traefik };
 const labels = { "app.kubernetes.io/name": name };
 
-/** The files that it serves, by name. Phones offer to install a certificate only if it has this media type. */
+/**
+ * The files that it serves, by name. Phones offer to install a certificate only if it has this
+ * media type.
+ */
 const startPageFiles = (site: Site, authority?: string): Record<string, string> => ({
   "index.html": renderStartPage(site, authority),
   "httpd.conf": ".crt:application/x-x509-ca-cert\n",
@@ -40,8 +46,8 @@ const startPageFiles = (site: Site, authority?: string): Record<string, string> 
 });
 
 /**
- * BusyBox's httpd with the start page. The files are annotations of its pod, so a change has arrived when `pulumi up` ends.
- * The kubelet would take a minute or two to refresh a ConfigMap.
+ * BusyBox's httpd with the start page. The files are annotations of its pod, so a change has
+ * arrived when `pulumi up` ends. The kubelet would take a minute or two to refresh a ConfigMap.
  * @param annotations the `startPageFiles`
  */
 export function renderStartServer<Files>(site: Site, image: string, annotations: Files) {

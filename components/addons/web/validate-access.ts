@@ -18,7 +18,8 @@ export function accessFindings(draft: Draft, isTwin: boolean): Finding[] {
   const pages = Object.entries(releases).flatMap(([name, release]) => draftPages(name, release));
   const outside = Object.entries(web.logins ?? {});
   return [
-    // A twin has neither the public addresses nor the ACME challenges that show the real site's way in.
+    // A twin has neither the public addresses nor the ACME challenges that show the real site's way
+    // in.
     ...(isTwin ? [] : audienceFindings(draft, pages)),
     ...pages.flatMap(({ login, at, path }) => loginFindings(draft, login, [...at, "login"], path)),
     ...outside.flatMap(
@@ -104,7 +105,10 @@ export function outsideFindings(draft: Draft): Finding[] {
   return [...nameFindings(draft), ...loopFindings(draft), ...internetFindings(draft)];
 }
 
-/** A release's own name counts too: its route uses that name in the stack outputs and resource names. */
+/**
+ * A release's own name counts too: its route uses that name in the stack outputs and resource
+ * names.
+ */
 function nameFindings({ inventory: { web, releases = {} } }: Draft): Finding[] {
   const pages = Object.entries(releases).flatMap(([name, release]) => draftPages(name, release));
   return entryNameFindings("pages", web?.pages, (name) => {
@@ -144,7 +148,10 @@ function internetFindings({ inventory: { web }, isRefused }: Draft): Finding[] {
 /** The images of Cloudflare Tunnel, Pangolin, ngrok, frp and rathole. */
 const connectorImage = /(^|\/)(cloudflared|fosrl\/newt|ngrok\/ngrok|frpc|rathole)([:@]|$)/;
 
-/** Faults of `web.tunnel`, and warnings of connectors that it does not name. The network policies check the connector itself. */
+/**
+ * Faults of `web.tunnel`, and warnings of connectors that it does not name. The network policies
+ * check the connector itself.
+ */
 export function tunnelFindings(draft: Draft): Finding[] {
   const { web, releases = {} } = draft.inventory;
   if (web === undefined || draft.isRefused(["web", "tunnel"])) return [];

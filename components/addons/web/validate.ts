@@ -161,7 +161,10 @@ export const lacksPassword = (user: string): ComponentFault => ({
   reason: `${user} has no password in the stack's configuration; run "npx croft secret set ${userPasswordSetting(user)}"`,
 });
 
-/** Warns of each setting with a web app's name in the domain that `init` has written, once `web.domain` is another. */
+/**
+ * Warns of each setting with a web app's name in the domain that `init` has written, once
+ * `web.domain` is another.
+ */
 function formerDomainFindings({ inventory }: Draft): Finding[] {
   const { site, web, hosts = {}, neighbours = {}, releases = {}, monitoring, scripts } = inventory;
   const domain = web?.domain?.toLowerCase();

@@ -58,11 +58,13 @@ export interface WebArgs {
 /**
  * Hostnames and HTTPS for releases, and for web apps outside the cluster.
  *
- * Creates: Traefik on every worker, with its RBAC objects and its IngressClass; the site's CA with a certificate and a
- * Secret for each host name, or else the AcmeCertificates; an Ingress for each entry of a release's `page`, and a second one
- * if paths are exempt from its login; a ConfigMap with the routes to the other web apps and the home's networks; a Secret
- * with the login; an Ingress for the other web apps' certificates, or for the wildcard; a fallback Ingress and its Service, if
- * a release from a chart has a restricted route; the start page; the Service and Ingresses of a tunnel; a CA bundle on each worker, if a container needs it.
+ * Creates: Traefik on every worker, with its RBAC objects and its IngressClass; the site's CA with
+ * a certificate and a Secret for each host name, or else the AcmeCertificates; an Ingress for each
+ * entry of a release's `page`, and a second one if paths are exempt from its login; a ConfigMap
+ * with the routes to the other web apps and the home's networks; a Secret with the login; an
+ * Ingress for the other web apps' certificates, or for the wildcard; a fallback Ingress and its
+ * Service, if a release from a chart has a restricted route; the start page; the Service and
+ * Ingresses of a tunnel; a CA bundle on each worker, if a container needs it.
  *
  * Delete removes the ingress routes and keeps the releases.
  */
@@ -158,7 +160,8 @@ export class Web extends pulumi.ComponentResource {
   /**
    * The second half, since a release may need the CA, and its routes need the release.
    * @param releases by name
-   * @param ready what waits for their pods. An Ingress would wait ten minutes for those of a release that has failed.
+   * @param ready what waits for their pods. An Ingress would wait ten minutes for those of a
+   * release that has failed.
    */
   addRoutes(
     releases: ReadonlyMap<string, Release>,
@@ -212,13 +215,15 @@ export class Web extends pulumi.ComponentResource {
       const own = certified.find(
         ({ host, release }) => host === app.host && release === app.release,
       );
-      // Without its Service, an Ingress never becomes ready. What a chart has is known once Helm has rendered it.
+      // Without its Service, an Ingress never becomes ready. What a chart has is known once Helm
+      // has rendered it.
       const checked = releases.get(app.release)!.resourceNames.apply((objects) => {
         refuse(`${Web.type} "${name}"`, serviceFaults(app, objects));
         return daemons;
       });
-      // A preview that changes the release does not know `checked`. If the others were hidden in it, `--target` would take them
-      // from the state, and refuse them as duplicates when they follow.
+      // A preview that changes the release does not know `checked`. If the others were hidden in
+      // it, `--target` would take them from the state, and refuse them as duplicates when they
+      // follow.
       const after = [
         daemons,
         certificate,

@@ -66,14 +66,18 @@ export interface BackupsArgs {
 /**
  * Nightly backups of every host, and of the releases that are named.
  *
- * Creates, for each host: its configuration; unless it is the backup server itself, a key that opens its own repository and
- * nothing else; the repository; the timer. With `copyTo`, also the BucketCopy, and with paths the PathSizes.
+ * Creates, for each host: its configuration; unless it is the backup server itself, a key that
+ * opens its own repository and nothing else; the repository; the timer. With `copyTo`, also the
+ * BucketCopy, and with paths the PathSizes.
  *
  * Delete keeps what has been backed up.
  */
 export class Backups extends pulumi.ComponentResource {
   static readonly type = "croft:backups:Backups";
-  /** The host that backs up releases, and what it needs for that. @default absent: no release is backed up */
+  /**
+   * The host that backs up releases, and what it needs for that.
+   * @default absent: no release is backed up
+   */
   readonly ofReleases?: { readonly host: Host; readonly ready: readonly pulumi.Resource[] };
 
   constructor(name: string, args: BackupsArgs, opts?: pulumi.ComponentResourceOptions) {
@@ -203,7 +207,10 @@ export class Backups extends pulumi.ComponentResource {
     return [new PathSizes(name, inputs, { parent: this, dependsOn })];
   }
 
-  /** The SSH key with which a host reaches its repository on the backup server, a downloaded copy of it, and one that it borrows. */
+  /**
+   * The SSH key with which a host reaches its repository on the backup server, a downloaded copy of
+   * it, and one that it borrows.
+   */
   private sshAccess(
     name: string,
     { host, server, repository }: HostBackupPlan,

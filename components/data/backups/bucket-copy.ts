@@ -31,7 +31,8 @@ export interface BucketCopyArgs {
 /**
  * The daily copy of the backups in a bucket.
  *
- * Creates, on the host that has the repositories: the access to the bucket; the passphrase; the script and its timer.
+ * Creates, on the host that has the repositories: the access to the bucket; the passphrase; the
+ * script and its timer.
  *
  * Delete keeps what is in the bucket.
  */
@@ -83,7 +84,8 @@ export class BucketCopy extends pulumi.ComponentResource {
 const script = shellScripts(__dirname, "copy.sh", {
   ...bucketConstants,
   STATE_SERIES: stateSeries,
-  // The time between two checks of a repository, and so the least time for which each copy stays complete.
+  // The time between two checks of a repository, and so the least time for which each copy stays
+  // complete.
   KEPT_DAYS: 30,
   LOCK_SECONDS: 6 * 60 * 60,
 });

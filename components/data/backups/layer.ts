@@ -14,7 +14,10 @@ const writesPath = ({ programs = [] }: Site["releases"][number]) =>
     .flatMap(({ volumes }) => volumes)
     .some((volume) => "path" in volume && !volume.readOnly && !isSystemPath(volume.path));
 
-/** The site with every release that may have data in `backups.releases`. Only the cluster knows whether a chart has volumes. */
+/**
+ * The site with every release that may have data in `backups.releases`. Only the cluster knows
+ * whether a chart has volumes.
+ */
 function withAllReleases(site: Site): Site {
   const { backups } = site;
   if (backups === undefined) return site;
@@ -37,8 +40,9 @@ function withAllReleases(site: Site): Site {
 }
 
 /**
- * `borg serve` keeps its lock until sshd notices that the client has lost power. Linux's defaults take over two hours for that, and
- * these six minutes, which is less than Borg waits for a lock. @see tcp(7)
+ * `borg serve` keeps its lock until sshd notices that the client has lost power. Linux's defaults
+ * take over two hours for that, and these six minutes, which is less than Borg waits for a lock.
+ * @see tcp(7)
  */
 const keepalive = { "net.ipv4.tcp_keepalive_time": "90", "net.ipv4.tcp_keepalive_intvl": "30" };
 

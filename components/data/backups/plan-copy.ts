@@ -6,7 +6,10 @@ import { backupServers, planBackups } from "./plan";
 
 /** The copy of the repositories in a bucket. */
 export interface CopyPlan {
-  /** The host that makes it. Its state does not count: the timer could not be removed from a host that is offline. */
+  /**
+   * The host that makes it. Its state does not count: the timer could not be removed from a host
+   * that is offline.
+   */
   readonly host: Host;
   /** Has the repositories. */
   readonly folder: string;

@@ -13,7 +13,10 @@ import { nodesOf, savedPaths } from "./volume-nodes";
 export interface ReleaseBackupsPlan {
   /** The plan of the host that backs them up. */
   readonly by: HostBackupPlan;
-  /** The repository of the control plane that this host stands in for, which it writes to. @default absent: it uses its own */
+  /**
+   * The repository of the control plane that this host stands in for, which it writes to.
+   * @default absent: it uses its own
+   */
   readonly borrowed?: Pick<HostBackupPlan, "repository" | "hostKey">;
   /** The nodes that copy volumes from their own disks into their own repositories. */
   readonly nodes: readonly string[];

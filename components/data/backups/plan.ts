@@ -12,7 +12,9 @@ export interface HostBackupPlan {
   readonly host: Host;
   /** Borg's name of its repository. */
   readonly repository: string;
-  /** The managed backup server, which may be the host itself. @default absent: an external server */
+  /**
+   * The managed backup server, which may be the host itself. @default absent: an external server
+   */
   readonly server?: Host;
   /** SSH host key of the backup server. */
   readonly hostKey: string;
@@ -41,8 +43,9 @@ const transient = [
 ];
 
 /**
- * One plan for each host that has something to back up, in name order; none for a site without a `backups` section. Each
- * has a repository of its own: Borg locks one for the duration of a backup, and no host should read another one's.
+ * One plan for each host that has something to back up, in name order; none for a site without a
+ * `backups` section. Each has a repository of its own: Borg locks one for the duration of a backup,
+ * and no host should read another one's.
  */
 export function planBackups(site: Site): readonly HostBackupPlan[] {
   const { backups } = site;
@@ -64,8 +67,9 @@ export function planBackups(site: Site): readonly HostBackupPlan[] {
 }
 
 /**
- * The plan of the host whose repository also has the backups of the state: preferably a backup server, because any other
- * host needs an SSH key to reach its repository, and that key is in the state.
+ * The plan of the host whose repository also has the backups of the state: preferably a backup
+ * server, because any other host needs an SSH key to reach its repository, and that key is in the
+ * state.
  */
 export function stateBackupPlan(plans: readonly HostBackupPlan[]): HostBackupPlan | undefined {
   const present = plans.filter(({ host }) => host.state === "present");
@@ -127,7 +131,10 @@ function exclusionsOf(site: Site, host: Host, { exclude = [] }: Backups): string
   return [...new Set([...exclude, ...exported])];
 }
 
-/** Where a host sees the folder with the repositories. A folder that a host exports over NFS has two paths. */
+/**
+ * Where a host sees the folder with the repositories. A folder that a host exports over NFS has two
+ * paths.
+ */
 function pathsTo(site: Site, host: Host, to: OwnFolder): string[] {
   const { folder } = to;
   for (const { origin, mountPoint } of sharedFilesOf(site)) {

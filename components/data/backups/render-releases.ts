@@ -73,7 +73,8 @@ function settingsOf(
       downtime: `${backupConstants.BACKUP_HOME}/downtime`,
       unfinished: `${backupConstants.BACKUP_HOME}/unfinished`,
     },
-    // The backup shares these shell functions with `status`, `move`, `restore` and the backups of hosts.
+    // The backup shares these shell functions with `status`, `move`, `restore` and the backups of
+    // hosts.
     scripts: {
       make_folder: foldersScript('make_folder "$1"'),
       start_backup: detachedScript("release=$1; start_backup"),

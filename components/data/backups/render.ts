@@ -25,8 +25,8 @@ import type { HostBackupPlan } from "./plan";
 import type { Backups } from "./schema";
 
 /**
- * Uses sections, which Debian 12's borgmatic requires and later versions still read. Omits `checks`, because 1.5 rejects its
- * frequency; later versions check once a month by default.
+ * Uses sections, which Debian 12's borgmatic requires and later versions still read. Omits
+ * `checks`, because 1.5 rejects its frequency; later versions check once a month by default.
  * @see borgmatic/config/schema.yaml of borgmatic 1.5.20, 1.7.7 and 2.1.10
  */
 export function renderBorgmatic(
@@ -88,7 +88,10 @@ export function renderKnownHosts(hostKey: string): string {
   return `${alias} ${hostKey}\n`;
 }
 
-/** What the host's key may do on the backup server. @see sshd(8), "AUTHORIZED_KEYS FILE FORMAT"; borg-serve(1) */
+/**
+ * What the host's key may do on the backup server.
+ * @see sshd(8), "AUTHORIZED_KEYS FILE FORMAT"; borg-serve(1)
+ */
 export function renderKeyOptions({ meshAddress }: Host, ...folders: readonly string[]): string {
   return `restrict,from="${meshAddress}",${serving(folders)}`;
 }
@@ -97,21 +100,24 @@ const serving = (folders: readonly string[]) =>
   `command="borg serve ${folders.map((folder) => `--restrict-to-repository ${folder}`).join(" ")}"`;
 
 /**
- * The same for an external server, which sees the router's address. Providers run the command without a shell, in the account's
- * folder, so a path below that is relative. Synology's sshd needs `restrict` first.
+ * The same for an external server, which sees the router's address. Providers run the command
+ * without a shell, in the account's folder, so a path below that is relative. Synology's sshd needs
+ * `restrict` first.
  * @returns undefined if the provider restricts each key itself
  */
 export function renderExternalKeyOptions(site: Site, { host }: HostBackupPlan): string | undefined {
   const { to } = site.backups!;
   if (!("url" in to)) return undefined;
-  // A control plane restores the cluster and the local volumes of a lost node. It has root on all nodes anyway.
+  // A control plane restores the cluster and the local volumes of a lost node. It has root on all
+  // nodes anyway.
   const owners = host.roles.includes("control-plane") ? site.hosts.filter(isNode) : [host];
   const folder = to.url.replace(/^ssh:\/\/[^/]+/, "").replace(/^\/[.~](\/|$)/, "");
   return `restrict,${serving(owners.map(({ name }) => posix.join(folder, name)))}`;
 }
 
 /**
- * The script that the unit runs. Borg follows links only on the way to one of its folders, so few hosts need to confine it.
+ * The script that the unit runs. Borg follows links only on the way to one of its folders, so few
+ * hosts need to confine it.
  * @param writable the host's `writableFoldersOn`
  */
 export function renderBackupScript(
@@ -176,7 +182,8 @@ ExecStart=/bin/sh ${backupScriptPath} ${configuration}
 
 /**
  * Each host has its own start time, the same every night. A host that was off catches up at boot.
- * @param releases whether the host backs up releases; if so, the timer restarts at boot any that a power cut left stopped
+ * @param releases whether the host backs up releases; if so, the timer restarts at boot any that a
+ * power cut left stopped
  */
 export function renderTimer(releases = false): string {
   return `[Unit]

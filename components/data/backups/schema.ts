@@ -28,13 +28,19 @@ export interface ReleaseBackup {
   readonly mayBeStateless?: true;
   /** Like `before`, for the copy of a drill. @default absent: none */
   readonly check?: Readonly<Record<string, string>>;
-  /** By a volume's name, or by its `path`. @default absent: `paused`, and `live` for a `path` that several releases write */
+  /**
+   * By a volume's name, or by its `path`.
+   * @default absent: `paused`, and `live` for a `path` that several releases write
+   */
   readonly volumes?: Readonly<Record<string, BackupMode>>;
 }
 
 const backupMode = oneOf(["paused", "stopped", "live", "none"]);
 
-/** Whether a volume is copied while its writers are paused or stopped, while they run, or not at all. */
+/**
+ * Whether a volume is copied while its writers are paused or stopped, while they run, or not at
+ * all.
+ */
 export type BackupMode = z.infer<typeof backupMode>;
 
 /** Where the backups are. Each host has a repository of its own. */

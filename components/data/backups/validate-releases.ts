@@ -7,7 +7,8 @@ import { draftContainers, endsBecause, found } from "../../releases/validate/dra
 import { chartVolumeFindings, volumeFindings } from "./validate-volumes";
 
 /**
- * Each of `backups.releases` exists, with volumes and with the containers that it names. A chart's containers are unknown.
+ * Each of `backups.releases` exists, with volumes and with the containers that it names. A chart's
+ * containers are unknown.
  */
 export function releaseFindings(draft: Draft): Finding[] {
   const { inventory, isRefused } = draft;

@@ -34,7 +34,10 @@ export function chartVolumeFindings(draft: Draft, release: string): Finding[] {
   );
 }
 
-/** The backup of a release from images names only volumes that it has, copies no database live, and is not empty. */
+/**
+ * The backup of a release from images names only volumes that it has, copies no database live, and
+ * is not empty.
+ */
 export function volumeFindings(
   draft: Draft,
   release: string,

@@ -74,7 +74,9 @@ function exampleHost({ hosts }: Draft): string {
   return (hosts.find(({ name }) => name === "nas") ?? hosts[0])?.name ?? "nas";
 }
 
-/** No host is offered unless its name is similar: the backups were meant to be on another machine. */
+/**
+ * No host is offered unless its name is similar: the backups were meant to be on another machine.
+ */
 function hostFault(
   { inventory, hosts, isRefused }: Draft,
   host: string,
@@ -105,7 +107,10 @@ function placeFault(draft: Draft, { host, folder }: OwnFolder): string | undefin
   return `${folder} is not on a shared filesystem; write which host has it, like ${exampleHost(draft)}:${folder}${below}`;
 }
 
-/** Why a backup would contain earlier ones, or be deleted with Croft's files. A backup of `/` excludes the repositories. */
+/**
+ * Why a backup would contain earlier ones, or be deleted with Croft's files. A backup of `/`
+ * excludes the repositories.
+ */
 function loopFault({ inventory }: Draft, { folder: target }: OwnFolder): string | undefined {
   if (isWithin(target, "/var/lib/croft"))
     return `${target} is in Croft's own folder, which is deleted when a host is removed; choose another one`;
@@ -140,7 +145,10 @@ function copyFindings({ inventory }: Draft): Finding[] {
   return [{ path: ["backups", "copyTo"], reason }];
 }
 
-/** An exclusion has an effect, and takes away neither one of `folders` nor what a restore of the cluster needs. */
+/**
+ * An exclusion has an effect, and takes away neither one of `folders` nor what a restore of the
+ * cluster needs.
+ */
 function excludeFindings({ inventory, isRefused }: Draft): Finding[] {
   const { exclude = [], folders: written = defaults.folders } = inventory.backups ?? {};
   const folders = written.filter((folder) => folder !== undefined);

@@ -1,4 +1,6 @@
-/** The rule for root's work on data: it follows no symbolic link that an application can have made. */
+/**
+ * The rule for root's work on data: it follows no symbolic link that an application can have made.
+ */
 import { quote, shellFile } from "#provider/shell-file";
 
 /** The arguments of `confine` in croft_lifecycle/confine.py. */

@@ -42,7 +42,10 @@ function thisMachine(): string {
 
 export const thisProcess = () => `${thisMachine()} ${process.pid}`;
 
-/** Whether its holder was a process of this workstation, and has ended. A command that is run again need not wait for that Lease. */
+/**
+ * Whether its holder was a process of this workstation, and has ended. A command that is run again
+ * need not wait for that Lease.
+ */
 export function isAbandoned(lease: Lease): boolean {
   const [, machine, pid] = /^(.*) (\d+)$/.exec(processOf(lease)) ?? [];
   if (machine !== thisMachine()) return false;
@@ -64,7 +67,8 @@ export const inheritedHolder = (release: string): string | undefined =>
   words(process.env[inheritedVariable] ?? "").find((holding) => holding.startsWith(`${release}/`));
 
 /**
- * These commands run Pulumi themselves, and would wait for the lock of the stack while `pulumi up` waits for their Lease.
+ * These commands run Pulumi themselves, and would wait for the lock of the stack while `pulumi up`
+ * waits for their Lease.
  * @throws Error if the Lease is of one
  */
 export function refuseIfRunsPulumi(release: string, lease: Lease): void {

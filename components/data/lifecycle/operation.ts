@@ -9,7 +9,10 @@ import { leaseLostCode, type Named, runStep, type Steps } from "./steps";
 import { hasStalled } from "./watchdog";
 
 const renewSeconds = 15;
-/** After this long without a renewal, as when a laptop has slept, nothing is changed before the next one. The Lease lasts 90 s. */
+/**
+ * After this long without a renewal, as when a laptop has slept, nothing is changed before the next
+ * one. The Lease lasts 90 s.
+ */
 const trustSeconds = 45;
 
 export interface OperationArgs extends Named {
@@ -21,7 +24,10 @@ export interface OperationArgs extends Named {
   readonly say: (line: string) => void;
   /** @default none */
   readonly offlineNodes?: readonly string[];
-  /** The holder of a Lease that the command around this `pulumi up` has, and will free. @default absent: none */
+  /**
+   * The holder of a Lease that the command around this `pulumi up` has, and will free.
+   * @default absent: none
+   */
   readonly inherited?: string | undefined;
 }
 
@@ -30,7 +36,10 @@ const held = new Set<string>();
 /** The holders of the Leases that this process has. */
 export const heldLeases = (): string[] => [...held];
 
-/** Work on a release that the workstation leads. From `begin` to `end`, it has the release's exclusive Lease. */
+/**
+ * Work on a release that the workstation leads. From `begin` to `end`, it has the release's
+ * exclusive Lease.
+ */
 export class Operation {
   readonly holder: string;
   /** Changes no host once the Lease is lost, and cancels what is running then. */
@@ -60,7 +69,10 @@ export class Operation {
     };
   }
 
-  /** Waits for the Lease without a timeout: a holder that stalls gives up by itself, and the Lease of a dead one expires. */
+  /**
+   * Waits for the Lease without a timeout: a holder that stalls gives up by itself, and the Lease
+   * of a dead one expires.
+   */
   static async begin(args: OperationArgs): Promise<Operation> {
     const operation = new Operation(args);
     if (args.inherited !== undefined) await operation.renew();

@@ -23,7 +23,10 @@ export const runStored = (folder: string, args: string) => script(`run_package $
 
 const sentFolder = '"$work"/.python';
 
-/** Brings the package along, so that a command needs no `pulumi up` first, and both ends are of one version. */
+/**
+ * Brings the package along, so that a command needs no `pulumi up` first, and both ends are of one
+ * version.
+ */
 export function sendPackage(entry?: string): string {
   const files = Object.entries(packageFiles(sentFolder, entry)).map(
     ([path, text]) => `printf %s ${quote(text)} >${path}\n`,

@@ -10,7 +10,10 @@ export interface Named {
   readonly namespace: string;
 }
 
-/** Why a workload is stopped. Only a person's next command or `pulumi up` starts one that a command has stopped. */
+/**
+ * Why a workload is stopped. Only a person's next command or `pulumi up` starts one that a command
+ * has stopped.
+ */
 export type StopReason = "backup" | "upgrade" | "restart" | "command";
 
 /** The arguments and results of the steps in croft_lifecycle/steps.py. */
@@ -52,7 +55,10 @@ export interface StepRequest<Step extends keyof Steps = keyof Steps> extends Nam
 /** The exit code of a step whose operation has lost its Lease. */
 export const leaseLostCode = 76;
 
-/** Runs a step on a control plane. Each has its own timeouts. @param prelude shell text that prepares its environment */
+/**
+ * Runs a step on a control plane. Each has its own timeouts.
+ * @param prelude shell text that prepares its environment
+ */
 export async function runStep<Step extends keyof Steps>(
   session: Session,
   access: HostAccess,

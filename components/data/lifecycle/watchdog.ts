@@ -17,8 +17,8 @@ export const hasStalled = (error: unknown): boolean =>
   error instanceof Error && error.message.includes(" has made no progress for ");
 
 /**
- * A shell text that fails once this one stalls, even if its processes cannot be killed. Before its first `pulumi up`, a host may
- * lack Python, and then does without.
+ * A shell text that fails once this one stalls, even if its processes cannot be killed. Before its
+ * first `pulumi up`, a host may lack Python, and then does without.
  * @param step for the error: "unpacking the backup"
  */
 export function watched(step: string, text: string, seconds = stallSeconds): string {

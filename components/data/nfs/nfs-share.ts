@@ -30,8 +30,9 @@ export interface NfsShareArgs {
  * One host's directory on all nodes, or that of a NAS on all hosts at home.
  * Packages and the list of clients are installed by ManagedHost.
  *
- * Creates: the server's service; on each client an automount and its mount; on the server a mount of the directory itself,
- * if it needs one. With a NAS there is no server to set up, and each client has a NasExport.
+ * Creates: the server's service; on each client an automount and its mount; on the server a mount
+ * of the directory itself, if it needs one. With a NAS there is no server to set up, and each
+ * client has a NasExport.
  *
  * Delete unmounts, stops the server, and keeps the directory.
  */
@@ -87,14 +88,16 @@ export class NfsShare extends pulumi.ComponentResource {
         },
         on(client, []),
       );
-      // Before the mount, since systemd sets up no automount over a directory that is mounted already.
+      // Before the mount, since systemd sets up no automount over a directory that is mounted
+      // already.
       const onDemand = new Service(
         `${name}-${client}-automount`,
         { access, unit: unitOf(mountPoint, "automount"), unitText: renderAutomount(plan) },
         on(client, [...after, loadable]),
       );
       const exported = { access, nas: plan.source.name, remote: renderRemote(plan), mountPoint };
-      // After the automount: a node that the NAS refuses must not have an empty folder to write into.
+      // After the automount: a node that the NAS refuses must not have an empty folder to write
+      // into.
       const usable = server
         ? onDemand
         : new NasExport(`${name}-${client}`, exported, on(client, [onDemand]));

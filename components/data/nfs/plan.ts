@@ -10,7 +10,10 @@ export interface NfsPlan {
   readonly mountPoint: string;
   /** Hosts that mount it over the network, in name order. */
   readonly clients: readonly Host[];
-  /** Hosts that have the directory themselves, and bind it to the mount point: the server, or a twin's hosts in place of a NAS. */
+  /**
+   * Hosts that have the directory themselves, and bind it to the mount point: the server, or a
+   * twin's hosts in place of a NAS.
+   */
   readonly bound: readonly Host[];
 }
 

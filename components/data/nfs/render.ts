@@ -5,8 +5,8 @@ import type { NfsPlan } from "./plan";
 export const exportsFile = "/etc/exports.d/croft.exports";
 
 /**
- * Root of a node stays root: dynamically provisioned volumes belong to the user that their pods run as. Nobody outside
- * the mesh has one of these addresses.
+ * Root of a node stays root: dynamically provisioned volumes belong to the user that their pods run
+ * as. Nobody outside the mesh has one of these addresses.
  *
  * @see exports(5)
  */
@@ -19,8 +19,8 @@ export function renderExports({ directory, clients }: NfsPlan): string {
 }
 
 /**
- * Creates the directory first, which the package's own unit does not: the directory may be new, and exporting it would
- * fail.
+ * Creates the directory first, which the package's own unit does not: the directory may be new, and
+ * exporting it would fail.
  */
 export function renderServerDropIn({ directory }: NfsPlan): string {
   return [
@@ -34,7 +34,8 @@ export function renderServerDropIn({ directory }: NfsPlan): string {
 }
 
 /**
- * A unit's name for a path. Of the characters that a mount point may have, only these have another form in it.
+ * A unit's name for a path. Of the characters that a mount point may have, only these have another
+ * form in it.
  * @see systemd-escape(1), --path
  */
 export function unitOf(mountPoint: string, suffix: "mount" | "automount"): string {
@@ -43,8 +44,8 @@ export function unitOf(mountPoint: string, suffix: "mount" | "automount"): strin
 }
 
 /**
- * Mounts the directory when a process first accesses it. While the server is unavailable, also at boot, that process
- * waits, and nothing else does.
+ * Mounts the directory when a process first accesses it. While the server is unavailable, also at
+ * boot, that process waits, and nothing else does.
  */
 export function renderAutomount({ mountPoint }: NfsPlan): string {
   return [
@@ -66,11 +67,13 @@ export function renderRemote({ source, directory }: NfsPlan): string {
 }
 
 /**
- * Processes wait for a server that restarts (`hard`), and lose nothing. A host that shuts down while the server is
- * unavailable does not wait for it. The order makes it unmount before the mesh goes down.
+ * Processes wait for a server that restarts (`hard`), and lose nothing. A host that shuts down
+ * while the server is unavailable does not wait for it. The order makes it unmount before the mesh
+ * goes down.
  *
- * After five quick failures, such as refusals by a server that has not exported the directory yet, systemd would stop the
- * automount too. Processes would then write into the empty directory beneath it.
+ * After five quick failures, such as refusals by a server that has not exported the directory yet,
+ * systemd would stop the automount too. Processes would then write into the empty directory beneath
+ * it.
  *
  * @see nfs(5), systemd.mount(5)
  */
@@ -97,8 +100,9 @@ export function renderMount(plan: NfsPlan): string {
 }
 
 /**
- * On the server itself. Over the network, it could run out of the memory that it needs to write. It must not be ordered after
- * nfs-server.service, which waits for all local mounts: systemd would break that cycle at boot by not starting the server.
+ * On the server itself. Over the network, it could run out of the memory that it needs to write. It
+ * must not be ordered after nfs-server.service, which waits for all local mounts: systemd would
+ * break that cycle at boot by not starting the server.
  */
 export function renderBind({ directory, mountPoint }: NfsPlan): string {
   return [

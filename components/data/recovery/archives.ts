@@ -68,8 +68,8 @@ export async function read(
 }
 
 /**
- * A description for the user who is about to restore a backup, the paths of its own volumes, the volumes in other archives, and the
- * versions that a release ran, if the backup records them.
+ * A description for the user who is about to restore a backup, the paths of its own volumes, the
+ * volumes in other archives, and the versions that a release ran, if the backup records them.
  */
 export async function inspectArchive(archive: ReadableArchive, context: DataContext) {
   const { by } = archive;
@@ -135,7 +135,10 @@ export async function allArchivesOf(
   return parseArchives(json).map((archive) => ({ ...archive, by }));
 }
 
-/** The name of the newest of a host's backups that has a snapshot of the cluster; empty if none has. @param all oldest first */
+/**
+ * The name of the newest of a host's backups that has a snapshot of the cluster; empty if none has.
+ * @param all oldest first
+ */
 export async function lastWithSnapshot(
   by: Reader,
   all: readonly Pick<Archive, "name">[],

@@ -30,7 +30,10 @@ export async function secretsIn(
   return rendering?.facts ? onlyGenerated(kept, rendering.facts.generated) : kept;
 }
 
-/** Writes them into the stopped release's Secrets, and into Helm's record, from which a repair would bring back the others. */
+/**
+ * Writes them into the stopped release's Secrets, and into Helm's record, from which a repair would
+ * bring back the others.
+ */
 export async function restoreSecrets(
   release: Release,
   secrets: KeptSecrets,

@@ -54,7 +54,10 @@ export async function openBackup(backup: StoredBackup, context: DataContext) {
   return { ...backup, ...facts, description, volumes };
 }
 
-/** @param path "VOLUME", "VOLUME/FILE", or the same for a `path` @throws UsageError if the backup lacks it */
+/**
+ * @param path "VOLUME", "VOLUME/FILE", or the same for a `path`
+ * @throws UsageError if the backup lacks it
+ */
 export async function select(
   backup: OpenBackup,
   path: string,

@@ -30,7 +30,10 @@ export function foldersAdvice(site: Site, folder: string): string {
     : `Add ${folder} to \`backups.folders\``;
 }
 
-/** A warning for each release with declared volumes that no backup covers. The claims of a chart are not declared. */
+/**
+ * A warning for each release with declared volumes that no backup covers. The claims of a chart are
+ * not declared.
+ */
 export function uncoveredWarnings(site: Site): string[] {
   const paths = pathVolumes(site).filter(({ coverage }) => coverage === "uncovered");
   return site.releases.flatMap((release) => {

@@ -17,15 +17,20 @@ export interface Destination {
   readonly name: string;
   readonly location: Location;
   readonly host: Host;
-  /** The volume's folder on that host is DIRECTORY/NAMESPACE/NAME. That of a `path` is this itself. */
+  /**
+   * The volume's folder on that host is DIRECTORY/NAMESPACE/NAME. That of a `path` is this itself.
+   */
   readonly directory: string;
-  /** Whether the cluster does not mount it there yet, so that it takes a `pulumi up` to start the release. */
+  /**
+   * Whether the cluster does not mount it there yet, so that it takes a `pulumi up` to start the
+   * release.
+   */
   readonly isNew: boolean;
 }
 
 /**
- * The volumes of a release that can be restored: those that the cluster has, and the local ones. Each goes where the inventory
- * declares it.
+ * The volumes of a release that can be restored: those that the cluster has, and the local ones.
+ * Each goes where the inventory declares it.
  * @param reader the host that reads the backup
  * @throws UsageError if one of them has to be moved first, or cannot be written
  */

@@ -5,7 +5,10 @@ import { logServerOf } from "../../addons/logs/plan";
 import { sharedFilesOf } from "../shared-files";
 import type { LayerData } from "../volumes/model";
 
-/** The data that layers keep on the disks of single hosts. Kubernetes and Ceph replicate or recreate their own. */
+/**
+ * The data that layers keep on the disks of single hosts. Kubernetes and Ceph replicate or recreate
+ * their own.
+ */
 export function layerData(site: Site): LayerData[] {
   const on = (
     hosts: Site["hosts"],

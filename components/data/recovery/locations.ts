@@ -19,13 +19,19 @@ import type { DataContext } from "../lifecycle/context";
 import { runStep } from "../lifecycle/steps";
 import { controlPlane } from "./with-lease";
 
-/** Where the inventory declares a release's volumes with a size, by "NAMESPACE/NAME". Those of a chart are its rendered claims. */
+/**
+ * Where the inventory declares a release's volumes with a size, by "NAMESPACE/NAME". Those of a
+ * chart are its rendered claims.
+ */
 export function declaredLocations(site: Site, release: Release): Map<string, Location> {
   const claims = volumesOf(site, release).filter(isClaim);
   return new Map(claims.map(({ claim, location }) => [claim, location]));
 }
 
-/** Where the cluster has them. This differs from an edit of the inventory until the `pulumi up` after it. */
+/**
+ * Where the cluster has them. This differs from an edit of the inventory until the `pulumi up`
+ * after it.
+ */
 export async function currentLocations(
   release: Release,
   context: DataContext,
@@ -64,7 +70,9 @@ export async function otherOwners(
     : {};
 }
 
-/** What shared storage has of these claims, and what each host that is on has of any local volume. */
+/**
+ * What shared storage has of these claims, and what each host that is on has of any local volume.
+ */
 export function surveyFolders(
   claims: readonly string[],
   { site, session }: DataContext,
@@ -78,7 +86,8 @@ export function surveyFolders(
 }
 
 /**
- * @param isArriving whether it is elsewhere at present, so that its `data` may still be a link to a lost disk
+ * @param isArriving whether it is elsewhere at present, so that its `data` may still be a link to a
+ * lost disk
  * @throws UsageError if a claim cannot be written on the node that is to have it
  */
 export async function requireWritable(

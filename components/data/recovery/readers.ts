@@ -6,14 +6,19 @@ import { type HostBackupPlan, presentServers } from "../backups/plan";
 import type { DataContext } from "../lifecycle/context";
 import { stallSeconds } from "../lifecycle/watchdog";
 
-/** How long Borg waits for its lock. This is less than the watchdog's timeout, so that the error names the lock. */
+/**
+ * How long Borg waits for its lock. This is less than the watchdog's timeout, so that the error
+ * names the lock.
+ */
 export const lockWaitSeconds = stallSeconds - 60;
 
 const firstWaitSeconds = 2;
 
 /** A repository, and a host that can open it. */
 export interface Reader extends Pick<HostBackupPlan, "host" | "repository"> {
-  /** Whether it is read without Borg's lock, which no writer can take either. @default absent: no */
+  /**
+   * Whether it is read without Borg's lock, which no writer can take either. @default absent: no
+   */
   readonly bypassesLock?: true;
 }
 

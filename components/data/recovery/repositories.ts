@@ -35,7 +35,10 @@ interface Repository {
   readonly name: string;
   /** The ways to read it. A later one is tried if the host of the one before cannot be reached. */
   readonly readers: readonly Reader[];
-  /** Its host, if that is no control plane now. Only its own notes say whether it has ever backed up a release. */
+  /**
+   * Its host, if that is no control plane now. Only its own notes say whether it has ever backed up
+   * a release.
+   */
   readonly unlikely?: Reader | undefined;
 }
 
@@ -56,7 +59,8 @@ async function findRepositories(context: DataContext, needed?: string): Promise<
     };
   };
   if (!("folder" in to)) {
-    // An external server cannot be listed. It may admit one host's key to the repository of another.
+    // An external server cannot be listed. It may admit one host's key to the repository of
+    // another.
     const others = plans.filter(isOn).filter(isControlPlane);
     return plans
       .filter((plan) => isOn(plan) || isControlPlane(plan) || plan.host.name === needed)
@@ -103,9 +107,10 @@ async function firstReachable<Way extends object, T>(
 }
 
 /**
- * Searches the repositories of all present and former hosts, since any of them may once have been the first control plane.
- * @returns the backups of each release, oldest first; the releases that have any, declared or not; and why repositories could not
- * be read, by host
+ * Searches the repositories of all present and former hosts, since any of them may once have been
+ * the first control plane.
+ * @returns the backups of each release, oldest first; the releases that have any, declared or not;
+ * and why repositories could not be read, by host
  */
 export async function releaseArchives(
   context: DataContext,
@@ -148,8 +153,8 @@ export async function releaseArchives(
 }
 
 /**
- * By the times in their names, which are in UTC. Nobody corrects the repository of a former host, so a backup from the future
- * follows the last one of its own repository that is not.
+ * By the times in their names, which are in UTC. Nobody corrects the repository of a former host,
+ * so a backup from the future follows the last one of its own repository that is not.
  */
 export function oldestFirst<Backup extends { readonly name: string }>(
   byRepository: readonly (readonly Backup[])[],
@@ -167,7 +172,10 @@ export function oldestFirst<Backup extends { readonly name: string }>(
   return ranked.sort((a, b) => a.rank - b.rank || a.time - b.time).map(({ backup }) => backup);
 }
 
-/** The backups of each release, oldest first. @param name for the error @throws UsageError if some may be missing */
+/**
+ * The backups of each release, oldest first. @param name for the error @throws UsageError if some
+ * may be missing
+ */
 export async function readableArchives(
   name: string,
   choice: RepositoryChoice,

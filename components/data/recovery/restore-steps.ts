@@ -22,9 +22,14 @@ export const restoreScript = shellScripts(__dirname, "restore.sh", {
 
 /** What the steps of a restore learn about one volume. Each is absent unless it applies. */
 export interface Findings {
-  /** Its `data` is a symbolic link, or is or contains a mount point, and so cannot be exchanged as a whole. */
+  /**
+   * Its `data` is a symbolic link, or is or contains a mount point, and so cannot be exchanged as a
+   * whole.
+   */
   readonly isAttached?: boolean;
-  /** The disk has no room for all of it twice, so only the files whose content differs are unpacked. */
+  /**
+   * The disk has no room for all of it twice, so only the files whose content differs are unpacked.
+   */
   readonly byContent?: boolean;
   /** The files that the repository cannot give, as paths like `selected`. */
   readonly damaged?: readonly string[];
@@ -100,7 +105,10 @@ export function unpackElsewhere(
   return runRestoreStep("unpack_elsewhere", selection.by.host, selection, context, folders);
 }
 
-/** Restores a path of a host's own backup. @param into a folder; by default, the files go to where they were */
+/**
+ * Restores a path of a host's own backup.
+ * @param into a folder; by default, the files go to where they were
+ */
 export function restoreHostFiles(
   { by, name: archive }: ReadableArchive,
   path: string,

@@ -38,7 +38,10 @@ const steps = {
   mark_restored: "exchanging the data",
 };
 
-/** Whether the backup is unpacked inside the volume, since the folder above may be on another filesystem. */
+/**
+ * Whether the backup is unpacked inside the volume, since the folder above may be on another
+ * filesystem.
+ */
 const unpacksInside = (volume: Restored) => isHostPath(volume) || volume.isAttached === true;
 
 /** `parent` gets the unpacked backup and what it replaces. */
@@ -48,14 +51,20 @@ function foldersOf(volume: Restored) {
   return { parent: unpacksInside(volume) ? `${data}/.croft-restore` : claim, data };
 }
 
-/** Whether only the files that differ are written. A file that is named always is, since damage need not change its times. */
+/**
+ * Whether only the files that differ are written. A file that is named always is, since damage need
+ * not change its times.
+ */
 export const isIncremental = ({ isLive, isFile, isNew, by, host, byContent }: Restored) =>
   byContent === true || (isLive && !isFile && !isNew && by.host === host);
 
 const hasGaps = ({ unreadable, damaged = [] }: Restored) =>
   unreadable !== undefined || damaged.length > 0;
 
-/** Whether the files stay that the backup lacks. Beside the files of a database, they would corrupt it. */
+/**
+ * Whether the files stay that the backup lacks. Beside the files of a database, they would corrupt
+ * it.
+ */
 export const keepsAdded = (volume: Restored) =>
   volume.isLive && (isHostPath(volume) || volume.selected !== "" || hasGaps(volume));
 
@@ -84,7 +93,10 @@ const runInPlace = (step: RestoreStep, volume: Restored, context: DataContext, m
     by_content: volume.byContent === true,
   });
 
-/** How many files of these volumes have changed since a time, in seconds since 1970, and their whole size. */
+/**
+ * How many files of these volumes have changed since a time, in seconds since 1970, and their whole
+ * size.
+ */
 export async function newerFiles(
   all: readonly Restored[],
   since: number,
@@ -132,7 +144,10 @@ async function prepare(given: Restored, context: DataContext): Promise<Restored>
   return item;
 }
 
-/** Puts what is needed of the backup beside the present data. @returns the volumes with what it has found */
+/**
+ * Puts what is needed of the backup beside the present data.
+ * @returns the volumes with what it has found
+ */
 export async function unpack(all: readonly Restored[], context: DataContext): Promise<Restored[]> {
   const readers = new Set(all.map(({ by }) => by.host.name));
   if (readers.size > 0) context.say(`Unpacking the backup on ${[...readers].join(" and ")}.`);
@@ -159,7 +174,10 @@ export async function discard(all: readonly Restored[], context: DataContext): P
   for (const volume of all) await runInPlace("discard", volume, context);
 }
 
-/** Unpacks a volume for a host that cannot read its repository, and copies it there. Both continue after an interruption. */
+/**
+ * Unpacks a volume for a host that cannot read its repository, and copies it there. Both continue
+ * after an interruption.
+ */
 async function deliver(volume: Restored, context: DataContext): Promise<Findings> {
   const { name, namespace, host, by } = volume;
   const parent = `${localDirectory}/.restore-${namespace}-${posix.basename(name)}`;
@@ -188,7 +206,9 @@ async function deliver(volume: Restored, context: DataContext): Promise<Findings
   }
 }
 
-/** An entry point's `chown -R`, for example, reaches a backup that is unpacked inside the volume. */
+/**
+ * An entry point's `chown -R`, for example, reaches a backup that is unpacked inside the volume.
+ */
 async function unpackAgainIfChanged(volume: Restored, context: DataContext): Promise<Restored> {
   if (!unpacksInside(volume) || (await runInPlace("check_seal", volume, context)).isSealed)
     return volume;
@@ -199,7 +219,9 @@ async function unpackAgainIfChanged(volume: Restored, context: DataContext): Pro
   return unpackOne(volume, context);
 }
 
-/** Unpacks what the release has changed between `unpack` and its stop. Its data stay as they are. */
+/**
+ * Unpacks what the release has changed between `unpack` and its stop. Its data stay as they are.
+ */
 export async function catchUp(all: readonly Restored[], context: DataContext): Promise<Restored[]> {
   const caughtUp = [];
   for (const given of all) {

@@ -32,7 +32,10 @@ export interface Sender {
 /** One end of a copy. */
 interface Folder {
   readonly folder: string;
-  /** The folders of its host that applications can write to, which may include this one. No link in them is followed. */
+  /**
+   * The folders of its host that applications can write to, which may include this one. No link in
+   * them is followed.
+   */
   readonly writable: readonly string[];
 }
 
@@ -48,7 +51,10 @@ export const confiningTo = (...folders: readonly Folder[]) =>
   });
 
 export interface Route {
-  /** A folder of the receiving host, or what starts the sender on another machine with rsync's flags. */
+  /**
+   * A folder of the receiving host, or what starts the sender on another machine with rsync's
+   * flags.
+   */
   readonly from: Folder | ((flags: string) => Sender | Promise<Sender>);
   /** With `claim`, the folder is the `data` of a volume with a size. */
   readonly to: HostFolder & { readonly claim?: string };
@@ -57,7 +63,10 @@ export interface Route {
   readonly pool: Pool;
 }
 
-/** rsync's exit code when files vanish during the copy, as they do while the application is still running. */
+/**
+ * rsync's exit code when files vanish during the copy, as they do while the application is still
+ * running.
+ */
 const VANISHED = 24;
 
 const PROGRESS_MILLISECONDS = 5000;
@@ -89,9 +98,10 @@ export function routeBetween(from: HostFolder, to: Route["to"], pool: Pool): Rou
 }
 
 /**
- * Runs rsync on the receiving host. The workstation relays between it and the sender, so neither machine needs a key or a route
- * to the other.
- * @param take receives each line that rsync prints, and returns whether it recognises it; other lines go into the error
+ * Runs rsync on the receiving host. The workstation relays between it and the sender, so neither
+ * machine needs a key or a route to the other.
+ * @param take receives each line that rsync prints, and returns whether it recognises it; other
+ * lines go into the error
  * @returns whether no file has vanished meanwhile
  */
 export async function rsync(
@@ -113,7 +123,8 @@ export async function rsync(
   const { channel, exit } = await start(pool, host, commandLine(text, {}));
   const close = () => void channel.close();
   signal.addEventListener("abort", close);
-  // A process that cannot be killed keeps the channel open. The watchdog's message may arrive after the exit code.
+  // A process that cannot be killed keeps the channel open. The watchdog's message may arrive after
+  // the exit code.
   channel.on("exit", (code) => code === stalledCode && setTimeout(close, 2000));
   // The relay on the host keeps the channel open until its stdin is closed.
   channel.on("exit", () => channel.end());

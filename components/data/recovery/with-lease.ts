@@ -23,14 +23,18 @@ export class LeasedRelease {
     private isHalfWritten: boolean,
   ) {}
 
-  /** Call this before the first change of its data. If the work fails afterwards, the release stays stopped. */
+  /**
+   * Call this before the first change of its data. If the work fails afterwards, the release stays
+   * stopped.
+   */
   beginChange(): void {
     this.isHalfWritten = true;
   }
 
   /**
-   * Suspends its jobs, scales it to zero, does the work once its pods are gone, and starts it again. If the command is killed, the
-   * release stays stopped until the next one finishes, and a preview shows that as drift.
+   * Suspends its jobs, scales it to zero, does the work once its pods are gone, and starts it
+   * again. If the command is killed, the release stays stopped until the next one finishes, and a
+   * preview shows that as drift.
    * @param volumes the names of those that no other pod may use either
    */
   async whileStopped(volumes: readonly string[], work: () => Promise<void>): Promise<void> {
@@ -110,7 +114,8 @@ export class LeasedRelease {
 }
 
 /**
- * Does a command's work with the release's exclusive Lease. The work plans and prepares first, and then calls `whileStopped`.
+ * Does a command's work with the release's exclusive Lease. The work plans and prepares first, and
+ * then calls `whileStopped`.
  * @param work gets a context that changes no host once the Lease is lost
  */
 export async function withLease<Context extends DataContext, T>(
@@ -145,7 +150,10 @@ export async function withLease<Context extends DataContext, T>(
   });
 }
 
-/** Undefined only if every control plane reports that it is in no cluster: pods keep writing while the API is down. */
+/**
+ * Undefined only if every control plane reports that it is in no cluster: pods keep writing while
+ * the API is down.
+ */
 export async function controlPlane({
   site,
   session,

@@ -4,7 +4,8 @@ import { isWithin } from "#inventory/validate/mounts";
 
 /**
  * How data get into a backup:
- * - `paused`, `stopped` and `live`: with their own release, which is paused, is stopped or keeps running meanwhile.
+ * - `paused`, `stopped` and `live`: with their own release, which is paused, is stopped or keeps
+ *   running meanwhile.
  * - `folder`: as a part of a folder in the backup of a host, or of another release.
  * - `none`: the inventory says that they need none.
  * - `uncovered`: they do not, and nobody has decided that.
@@ -20,7 +21,10 @@ export const isWithRelease = (coverage: Coverage) =>
 export const backupOf = ({ backups }: Site, release: string | undefined) =>
   backups?.releases?.find(({ name }) => name === release);
 
-/** What the inventory says about a volume, without the default. @param key a volume's name, or its `path` */
+/**
+ * What the inventory says about a volume, without the default.
+ * @param key a volume's name, or its `path`
+ */
 export function declaredMode(site: Site, release: string | undefined, key: string) {
   const { volumes = {} } = backupOf(site, release) ?? {};
   return Object.hasOwn(volumes, key) ? volumes[key] : undefined;
@@ -50,7 +54,9 @@ const systemTrees = new RegExp(
 const systemFiles =
   /^\/(|etc|usr|var|var\/lib|etc\/(group|hosts|localtime|machine-id|passwd|resolv\.conf|timezone))$|^\/.*\.sock(et)?$/;
 
-/** Whether a `path` belongs to the machine, or is a socket, and so has no data of an application. */
+/**
+ * Whether a `path` belongs to the machine, or is a socket, and so has no data of an application.
+ */
 export const isSystemPath = (path: string) => systemTrees.test(path) || systemFiles.test(path);
 
 /** The entry of `backups.exclude` that contains a path. */

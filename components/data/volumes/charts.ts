@@ -20,7 +20,10 @@ export interface ChartClaim extends ClaimRequest {
 export const canProvision = (site: Site): boolean =>
   sharedFilesOf(site).length > 0 || site.hosts.filter(isNode).length === 1;
 
-/** Whether a release brings the volumes of a StorageClass. @param className undefined for the default one */
+/**
+ * Whether a release brings the volumes of a StorageClass.
+ * @param className undefined for the default one
+ */
 export const isServedByRelease = ({ releases }: Site, className: string | undefined): boolean =>
   releases.some(({ rendering }) => rendering?.facts?.storageClasses.includes(className ?? null));
 

@@ -1,6 +1,9 @@
 import { isWithin } from "#inventory/validate/mounts";
 
-/** Where the official images of well-known databases, and Bitnami's, keep their data. A live copy of these does not start. */
+/**
+ * Where the official images of well-known databases, and Bitnami's, keep their data. A live copy of
+ * these does not start.
+ */
 export const databaseFolders: Readonly<Record<string, string>> = {
   "/var/lib/postgresql": "PostgreSQL",
   "/bitnami/postgresql": "PostgreSQL",

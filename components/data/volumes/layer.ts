@@ -14,7 +14,10 @@ const prepareVolumes: PreparationOf = (site, host) => ({
   files: { ...mountPointGuard(site, host), ...renderSizesFiles(site, host) },
 });
 
-/** Moves and the backups of local volumes need rsync. The first move comes before the `pulumi up` that could install it. */
+/**
+ * Moves and the backups of local volumes need rsync. The first move comes before the `pulumi up`
+ * that could install it.
+ */
 function copying(site: Site, host: Host): Preparation {
   const [shared] = sharedFilesOf(site);
   const hasFolders = isNode(host) || shared?.origin?.host === host || shared?.hosts.includes(host);
@@ -23,9 +26,10 @@ function copying(site: Site, host: Host): Preparation {
 }
 
 /**
- * After a boot, pods may start before the shared filesystem is mounted. The kubelet would then create a volume's folder below
- * the mount point, on the host's own disk, and the pod would find its volume empty. While nothing can be created there, the
- * kubelet tries again until the mount is back.
+ * After a boot, pods may start before the shared filesystem is mounted. The kubelet would then
+ * create a volume's folder below the mount point, on the host's own disk, and the pod would find
+ * its volume empty. While nothing can be created there, the kubelet tries again until the mount is
+ * back.
  *
  * @see tmpfiles.d(5), type h; chattr(1), attribute i
  */

@@ -53,7 +53,10 @@ export interface PathVolume extends OfRelease {
 
 export type Volume = ClaimVolume | PathVolume;
 
-/** The folder of a claim that the inventory does not declare at this location, such as that of a removed release. */
+/**
+ * The folder of a claim that the inventory does not declare at this location, such as that of a
+ * removed release.
+ */
 export interface UndeclaredClaim extends Located {
   readonly kind: "undeclared";
   readonly claim: string;
@@ -69,7 +72,10 @@ export interface LayerData extends Place {
 
 const known = new WeakMap<Site, readonly Volume[]>();
 
-/** The volumes that the inventory declares. One that several releases mount is listed for each of them. */
+/**
+ * The volumes that the inventory declares. One that several releases mount is listed for each of
+ * them.
+ */
 export function siteVolumes(site: Site): readonly Volume[] {
   if (!known.has(site)) known.set(site, planVolumesOf(site));
   return known.get(site)!;
@@ -95,7 +101,10 @@ export const volumeAt = (site: Site, release: Release, container: string, mountP
     mounts.some((mount) => mount.container === container && mount.mountPath === mountPath),
   );
 
-/** The volume that a release's backup means by a name. Of a `path` on several nodes, that is the one of the last container. */
+/**
+ * The volume that a release's backup means by a name. Of a `path` on several nodes, that is the one
+ * of the last container.
+ */
 export const volumeNamed = (site: Site, release: Pick<Release, "name">, name: string) =>
   namedAmong(siteVolumes(site), release, name);
 

@@ -34,7 +34,10 @@ function ownFoldersIn(site: Site, { name }: PathVolume): string[] {
   );
 }
 
-/** @param written all paths of the site that hold data @returns undefined if its own release does not decide that */
+/**
+ * @param written all paths of the site that hold data
+ * @returns undefined if its own release does not decide that
+ */
 function defaultMode(
   site: Site,
   path: PathVolume,
@@ -58,7 +61,9 @@ function defaultMode(
   return hasOtherWriters && !sharers.some(({ isDatabase }) => isDatabase) ? "live" : "paused";
 }
 
-/** What a `live` copy leaves out: databases, and whatever else has a consistent backup of its own. */
+/**
+ * What a `live` copy leaves out: databases, and whatever else has a consistent backup of its own.
+ */
 function excludedFrom(site: Site, outer: PathVolume, all: readonly PathVolume[]): string[] {
   if (outer.coverage !== "live") return [];
   const quiesced = all.filter(
@@ -70,7 +75,8 @@ function excludedFrom(site: Site, outer: PathVolume, all: readonly PathVolume[])
 
 /**
  * Gives each `path` its coverage.
- * @param isCopied whether a release's backup means this one by its name: it has a `path` on one node only
+ * @param isCopied whether a release's backup means this one by its name: it has a `path` on one
+ * node only
  */
 export function withPathCoverage(
   site: Site,

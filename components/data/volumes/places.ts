@@ -15,7 +15,10 @@ export interface Place {
   readonly mountPoint?: string;
 }
 
-/** The `data` of a claim at a location of the inventory, and the `parent` folder of that. @param claim "NAMESPACE/NAME" */
+/**
+ * The `data` of a claim at a location of the inventory, and the `parent` folder of that.
+ * @param claim "NAMESPACE/NAME"
+ */
 export function placeAt(site: Site, location: Location, claim: string): Place & { parent: string } {
   const { host, disk } = parseLocation(location);
   const place =

@@ -14,7 +14,10 @@ export interface VolumesPlan {
   readonly className: string;
   /** The host and directory that hold the files: "nas:/volume1/home". */
   readonly source: string;
-  /** The site's only node, if they are on its own disk. @default absent: they are on a shared filesystem */
+  /**
+   * The site's only node, if they are on its own disk.
+   * @default absent: they are on a shared filesystem
+   */
   readonly node?: string;
   /** Directory of all volumes, the same on every node. */
   readonly directory: string;
@@ -55,7 +58,8 @@ export function volumeHosts(site: Site): readonly Host[] {
 }
 
 /**
- * The plan of dynamic provisioning. A site whose volumes are all local has it too, so that one of them can move at any time.
+ * The plan of dynamic provisioning. A site whose volumes are all local has it too, so that one of
+ * them can move at any time.
  * @returns undefined for a site without volumes, or with several nodes and no shared filesystem
  */
 export function planVolumes(site: Site): VolumesPlan | undefined {
@@ -94,7 +98,9 @@ export function planLocalVolumes(site: Site) {
   };
 }
 
-/** Such an entry would stay armed, and erase the volume's future data once its release is removed. */
+/**
+ * Such an entry would stay armed, and erase the volume's future data once its release is removed.
+ */
 export function eraseFaults({ volumes, releases }: Site): ComponentFault[] {
   return releases.flatMap(({ name, namespace, programs = [], rendering }) => {
     const own = programs.flatMap((container) =>

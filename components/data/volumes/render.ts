@@ -39,7 +39,8 @@ export function renderConfiguration({ directory, erase, local }: VolumesPlan, im
     setup:
       (local ? shellFile(__dirname, "refuse-local.sh", { LOCAL_CLAIMS: local }) : "") +
       shellFile(__dirname, "setup.sh"),
-    // In the script itself, since the provisioner would pass on a variable of the helper pod's only half a minute later.
+    // In the script itself, since the provisioner would pass on a variable of the helper pod's only
+    // half a minute later.
     teardown: `erase='${erase.join(" ")}'\n${shellFile(__dirname, "teardown.sh")}`,
   };
 }
@@ -61,7 +62,8 @@ export function renderProvisioner({ directory }: VolumesPlan, image: string) {
     // Two at once would provision the same volumes.
     strategy: { type: "Recreate" },
     template: {
-      // Forces a restart: a running provisioner would keep creating volumes in the former directory for a minute.
+      // Forces a restart: a running provisioner would keep creating volumes in the former directory
+      // for a minute.
       metadata: { labels, annotations: { "croft.internal/directory": directory } },
       spec: {
         securityContext: {
@@ -87,8 +89,9 @@ export function renderProvisioner({ directory }: VolumesPlan, image: string) {
             ],
             // It reads the helper pod's template again when that has changed.
             env: [{ name: "CONFIG_MOUNT_PATH", value: "/etc/config" }],
-            // The check makes five requests to the API server, which take longer than the default timeout on a busy site.
-            // Pulumi's plugin would then find the Deployment unready, and plan an update that changes no field.
+            // The check makes five requests to the API server, which take longer than the default
+            // timeout on a busy site. Pulumi's plugin would then find the Deployment unready, and
+            // plan an update that changes no field.
             readinessProbe: {
               httpGet: { path: "/ready", port },
               periodSeconds: 5,
@@ -136,16 +139,21 @@ export function renderClass({ className }: VolumesPlan) {
       annotations: { "storageclass.kubernetes.io/is-default-class": "true" },
     },
     provisioner: provisionerName,
-    // A claim that is recreated, after a release was reinstalled or the cluster rebuilt, finds its data by this path.
+    // A claim that is recreated, after a release was reinstalled or the cluster rebuilt, finds its
+    // data by this path.
     parameters: { pathPattern: "{{ .PVC.Namespace }}/{{ .PVC.Name }}/data" },
-    // Every node has the filesystem, so there is no pod to wait for. Helm waits for claims that no pod uses yet.
+    // Every node has the filesystem, so there is no pod to wait for. Helm waits for claims that no
+    // pod uses yet.
     volumeBindingMode: "Immediate",
     // Deletes only the PersistentVolume object: the teardown script keeps the data.
     reclaimPolicy: "Delete",
   };
 }
 
-/** The Job that erases the leftover data of the claims listed in `erase`. @param image as for the configuration */
+/**
+ * The Job that erases the leftover data of the claims listed in `erase`.
+ * @param image as for the configuration
+ */
 export function renderErasure({ directory, erase }: VolumesPlan, image: string) {
   const name = "volumes";
   return {

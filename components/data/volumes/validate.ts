@@ -25,7 +25,8 @@ function sectionFindings(draft: Draft): Finding[] {
   const reason =
     `volumes on ${nodes.length} nodes need a shared filesystem, but there is no \`storage\` or \`nfs\` section; ` +
     `add one like \`${sharingLine(first.name)}\`, which keeps the volumes that ${first.name} has`;
-  // All fields but `class` also apply to local volumes. VolumesPlace refuses the run if a chart still has a claim.
+  // All fields but `class` also apply to local volumes. VolumesPlace refuses the run if a chart
+  // still has a claim.
   const fields = Object.keys(inventory.volumes ?? {});
   const onlyLocal =
     (fields.length > 0 || isRefused(["volumes", "defaultHost"])) && !fields.includes("class");

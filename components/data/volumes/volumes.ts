@@ -46,11 +46,13 @@ export interface VolumesArgs {
 }
 
 /**
- * Dynamically provisioned volumes, as folders of the shared filesystem, or of the only node's disk; and local volumes.
+ * Dynamically provisioned volumes, as folders of the shared filesystem, or of the only node's disk;
+ * and local volumes.
  *
- * Creates: upstream's local-path-provisioner with its namespace, RBAC objects and configuration; the
- * StorageClass that is the cluster's default; a Job that erases the data of the claims listed in `erase`; without Ceph,
- * a GivenUpNode for each node that is declared offline; the VolumesPlace; the LocalVolumes.
+ * Creates: upstream's local-path-provisioner with its namespace, RBAC objects and configuration;
+ * the StorageClass that is the cluster's default; a Job that erases the data of the claims listed
+ * in `erase`; without Ceph, a GivenUpNode for each node that is declared offline; the VolumesPlace;
+ * the LocalVolumes.
  *
  * Delete keeps the volumes that exist, and their data.
  */
@@ -66,7 +68,8 @@ export class Volumes extends pulumi.ComponentResource {
     const members = withRole(site, "control-plane").map(accessOf);
     const nodes = site.hosts.filter(isNode).map(accessOf);
     const [source, directory] = [plan?.source ?? localSource, volumesDirectory(site)];
-    // It depends on nothing: a run without a preview must fail before a node has joined or a mount hides the data.
+    // It depends on nothing: a run without a preview must fail before a node has joined or a mount
+    // hides the data.
     const place = new VolumesPlace(name, { nodes, members, source, directory }, { parent: this });
     const onNodes = { parent: this, dependsOn: [...args.prerequisites] };
     if (site.storage === undefined)
@@ -121,8 +124,8 @@ export class Volumes extends pulumi.ComponentResource {
     const configuration = new ConfigMap(
       name,
       { ...own, data: renderConfiguration(plan, shell) },
-      // All pods wait for this, and would create their folders beneath the mount point of a filesystem that is not there
-      // yet.
+      // All pods wait for this, and would create their folders beneath the mount point of a
+      // filesystem that is not there yet.
       { ...within, dependsOn: [namespace, place, ...args.prerequisites] },
     );
     const deployment = new Deployment(
@@ -137,7 +140,8 @@ export class Volumes extends pulumi.ComponentResource {
           metadata: { name: `${provisioner}-erase`, namespace: provisioner },
           spec: renderErasure(plan, shell),
         },
-        // Once the configuration is in place, the teardown script erases the volumes that are released later.
+        // Once the configuration is in place, the teardown script erases the volumes that are
+        // released later.
         { ...within, dependsOn: [configuration] },
       );
     return [deployment, new StorageClass(name, renderClass(plan), within)];

@@ -9,7 +9,10 @@ import { claimFolder } from "./plan";
 
 const dataPaths = (site: Site) => siteVolumes(site).filter(isPath).filter(isData);
 
-/** The writable `path` volumes that a host has, under each of their names, and the writable host paths of charts. */
+/**
+ * The writable `path` volumes that a host has, under each of their names, and the writable host
+ * paths of charts.
+ */
 export function writablePathsOn(site: Site, host: Host): string[] {
   const declared = dataPaths(site)
     .filter(isWritten)

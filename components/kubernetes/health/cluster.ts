@@ -108,7 +108,10 @@ function virtualIpProblems(survey: Survey): string[] {
   return held ? [] : [`no host has the virtual IP ${address}`];
 }
 
-/** Only of hosts that answer. The others are reported as unreachable, or are declared `offline` or `stopped`. */
+/**
+ * Only of hosts that answer. The others are reported as unreachable, or are declared `offline` or
+ * `stopped`.
+ */
 function nodeProblems(nodes: readonly ClusterObject[], survey: Survey): Problem[] {
   const hosts = survey.answered.map(({ host }) => host).filter(isNode);
   return hosts.flatMap(({ name: subject }): Problem[] => {

@@ -29,7 +29,10 @@ export const evictionsTopic: Topic = {
   },
 };
 
-/** The newest first. A Deployment keeps its evicted pod. Of a StatefulSet's or DaemonSet's only an event is left, for an hour. */
+/**
+ * The newest first. A Deployment keeps its evicted pod. Of a StatefulSet's or DaemonSet's only an
+ * event is left, for an hour.
+ */
 function evictionsOf(pods: readonly ClusterObject[], survey: Survey) {
   const [events] = askedFor(survey, "evictions").flatMap(({ facts }) => facts["evictions"] ?? []);
   const ofEvents = rows(events).map((row) => {

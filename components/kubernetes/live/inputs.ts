@@ -17,7 +17,10 @@ export interface NodeInputs {
   readonly authority: string;
   /** The other control planes: the node joins and leaves through one of them. */
   readonly peers: readonly HostAccess[];
-  /** "v1.36.2": version of the running kubelet; a read adds a control plane's API server if that has another one. */
+  /**
+   * "v1.36.2": version of the running kubelet; a read adds a control plane's API server if that has
+   * another one.
+   */
   readonly version: string;
   /** For the drain of an upgrade. */
   readonly acceptedLosses: readonly AcceptedLoss[];
@@ -27,9 +30,14 @@ export interface NodeInputs {
   readonly reservedMiB: number;
   /** The kubelet's drop-in with the owner's options; "" for none. */
   readonly kubeletConfig: string;
-  /** Only root may read the kubelet's unit and configuration. @default absent: everybody may, as kubeadm has it */
+  /**
+   * Only root may read the kubelet's unit and configuration.
+   * @default absent: everybody may, as kubeadm has it
+   */
   readonly strictModes?: true;
-  /** Configuration of the pod network (CNI); a read returns the host's own once flannel has come up. */
+  /**
+   * Configuration of the pod network (CNI); a read returns the host's own once flannel has come up.
+   */
   readonly network: string;
   /** Managed labels; others are left alone. */
   readonly labels: Readonly<Record<string, string>>;
@@ -37,19 +45,31 @@ export interface NodeInputs {
   readonly taints: readonly string[];
   /** Declared "enabled, active". */
   readonly kubelet: string;
-  /** Declared "as made"; a read names the kubelet's files that were edited or are missing, and foreign static pods. */
+  /**
+   * Declared "as made"; a read names the kubelet's files that were edited or are missing, and
+   * foreign static pods.
+   */
   readonly kubeletFiles: string;
-  /** Declared "as made"; a read names kubeconfigs that point to another server or trust another CA. */
+  /**
+   * Declared "as made"; a read names kubeconfigs that point to another server or trust another CA.
+   */
   readonly kubeconfigs: string;
-  /** Declared "root's alone"; a read names the files that others may write, or whose keys they may read. */
+  /**
+   * Declared "root's alone"; a read names the files that others may write, or whose keys they may
+   * read.
+   */
   readonly permissions: string;
   /** Declared "in the cluster"; otherwise a read describes what is wrong. */
   readonly membership: string;
   /** Declared true; false after a cordon. */
   readonly schedulable: boolean;
-  /** Declared "valid"; a read names those that expire within a month, are missing or cannot be used. */
+  /**
+   * Declared "valid"; a read names those that expire within a month, are missing or cannot be used.
+   */
   readonly certificates: string;
-  /** Declared "in place"; a read names commands on the host that are not of the declared version. */
+  /**
+   * Declared "in place"; a read names commands on the host that are not of the declared version.
+   */
   readonly programs: string;
 }
 
@@ -81,7 +101,10 @@ export const nodeOnChange = {
   programs: "update",
 } as const satisfies Readonly<Record<keyof NodeInputs, OnChange>>;
 
-/** What the read of a healthy node returns: the declared values of inputs that the Pulumi program does not choose. */
+/**
+ * What the read of a healthy node returns: the declared values of inputs that the Pulumi program
+ * does not choose.
+ */
 export const settled = {
   kubelet: "enabled, active",
   kubeletFiles: "as made",

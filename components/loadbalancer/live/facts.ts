@@ -3,8 +3,9 @@ import { type NotedFiles, parseStamps } from "#provider/noted-files";
 import { shellScripts } from "#provider/shell-file";
 
 /**
- * How a balancer's configuration is stored on its host. The parts under /etc/haproxy/croft are Croft's, one file per
- * server. /etc/haproxy/haproxy.cfg is assembled from them, so that a server can leave without anyone rewriting a list.
+ * How a balancer's configuration is stored on its host. The parts under /etc/haproxy/croft are
+ * Croft's, one file per server. /etc/haproxy/haproxy.cfg is assembled from them, so that a server
+ * can leave without anyone rewriting a list.
  */
 
 /** Folder of the servers' files: BACKEND/SERVER. */
@@ -45,7 +46,10 @@ export interface LiveServer {
   readonly server: string;
   readonly address: string;
   readonly port: number;
-  /** "ready", or what somebody set through the runtime socket: "maintenance", "drain", "weight 0 of 1", "unchecked". */
+  /**
+   * "ready", or what somebody set through the runtime socket: "maintenance", "drain", "weight 0 of
+   * 1", "unchecked".
+   */
   readonly administration: string;
 }
 
@@ -94,8 +98,8 @@ export function serversIn(config: string): ServerLine[] {
 }
 
 /**
- * Fields 1 and 18 of the runtime command "show stat": "api,OPEN". A frontend at its connection limit is FULL, a disabled
- * one PAUSED, one that was shut down STOP.
+ * Fields 1 and 18 of the runtime command "show stat": "api,OPEN". A frontend at its connection
+ * limit is FULL, a disabled one PAUSED, one that was shut down STOP.
  * @see HAProxy 2.6 Management Guide, section 9.1
  */
 function parseStopped(text: string): string[] {
@@ -116,7 +120,8 @@ const checkConfigured = 0x02;
 const checkEnabled = 0x04;
 
 /**
- * Parses the runtime command "show servers state" by the column names in its header, since columns may be added.
+ * Parses the runtime command "show servers state" by the column names in its header, since columns
+ * may be added.
  * @see HAProxy 2.6 Management Guide, section 9.3
  */
 export function parseServersState(text: string): LiveServer[] {

@@ -2,7 +2,10 @@ import type { HostAccess } from "#provider/access";
 import type { Reader } from "#provider/kind";
 import { rows } from "#provider/text";
 
-/** Local addresses at which this host's etcd (2380) and Ceph monitor (3300) listen for the other members. */
+/**
+ * Local addresses at which this host's etcd (2380) and Ceph monitor (3300) listen for the other
+ * members.
+ */
 const READ = `ss -Hltn '( sport = :2380 or sport = :3300 )' | awk '{ print $4 }' | factf listening`;
 
 const members: Readonly<Record<string, string>> = {
@@ -18,8 +21,9 @@ interface Declared {
 }
 
 /**
- * Why a host cannot get another mesh address: the members of a quorum know each other by address. A live address that
- * somebody has changed by hand is no obstacle, since the members still use the declared one.
+ * Why a host cannot get another mesh address: the members of a quorum know each other by address. A
+ * live address that somebody has changed by hand is no obstacle, since the members still use the
+ * declared one.
  */
 export async function fixedAddressFaults(
   reader: Reader,

@@ -7,7 +7,10 @@ export const setupUnit = (interfaceName: string) => `croft-${interfaceName}.serv
 /** tinc's own name for the network: names a folder and a unit, and is visible nowhere else. */
 export const tincNetwork = "croft";
 
-/** A host's name as a tinc node, which allows only letters, digits and "_". Unique, since no host's name contains "_". */
+/**
+ * A host's name as a tinc node, which allows only letters, digits and "_". Unique, since no host's
+ * name contains "_".
+ */
 export function tincNode(name: string): string {
   return name.replaceAll("-", "_");
 }

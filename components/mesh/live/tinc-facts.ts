@@ -5,7 +5,9 @@ import { shellScripts } from "#provider/shell-file";
 import { rows, wordAndRest, words } from "#provider/text";
 import { tincNode } from "./names";
 
-/** Files by path relative to /etc/tinc/<network>/; those that tinc runs are executable on the host. */
+/**
+ * Files by path relative to /etc/tinc/<network>/; those that tinc runs are executable on the host.
+ */
 export type TincFiles = Readonly<Record<string, string>>;
 
 /** Every file that a peer with this inventory name may have. */
@@ -24,7 +26,8 @@ export function packed(files: TincFiles): string {
 /** What one probe found out about a host's tinc. */
 export interface TincFacts {
   /**
-   * All files but the private key. If a file has the wrong owner or mode, or is a link, its content ends with a line saying so.
+   * All files but the private key. If a file has the wrong owner or mode, or is a link, its content
+   * ends with a line saying so.
    */
   readonly files: TincFiles;
   /** When each of them last changed. */

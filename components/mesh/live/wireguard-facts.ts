@@ -5,7 +5,10 @@ import { shellScripts } from "#provider/shell-file";
 import { rows } from "#provider/text";
 import { type PeerSettings, splitAllowedIps } from "./wireguard-peer-file";
 
-/** WireGuard drops a session 180 seconds after its last handshake (REJECT_AFTER_TIME in its paper, section 6.1). */
+/**
+ * WireGuard drops a session 180 seconds after its last handshake (REJECT_AFTER_TIME in its paper,
+ * section 6.1).
+ */
 export const sessionSeconds = 180;
 
 /** What one probe of a host's interface found. */
@@ -48,8 +51,8 @@ export function parseWireguard({ facts }: Answer): InterfaceFacts {
 }
 
 /**
- * The rows of `wg show <interface> dump` after the interface's own, without the preshared key: public key, endpoint,
- * allowed IPs, latest handshake, received, sent, keepalive. @see wg(8), show
+ * The rows of `wg show <interface> dump` after the interface's own, without the preshared key:
+ * public key, endpoint, allowed IPs, latest handshake, received, sent, keepalive. @see wg(8), show
  */
 export function parseDump(text: string): LivePeer[] {
   return rows(text).map((row) => {

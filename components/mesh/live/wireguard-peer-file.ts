@@ -10,7 +10,10 @@ export interface PeerSettings {
   readonly keepaliveSeconds: number;
 }
 
-/** /etc/wireguard/<interface>.d/<peer>.conf, in the format of `wg addconf`. @see wg(8), CONFIGURATION FILE FORMAT */
+/**
+ * /etc/wireguard/<interface>.d/<peer>.conf, in the format of `wg addconf`.
+ * @see wg(8), CONFIGURATION FILE FORMAT
+ */
 export function renderPeerFile(peer: PeerSettings): string {
   return [
     "[Peer]",
@@ -34,8 +37,8 @@ export function keysIn(text: string): string[] {
 const line = /^(PublicKey|Endpoint|AllowedIPs|PersistentKeepalive)\s*=\s*(.*?)\s*$/i;
 
 /**
- * Parses a peer's file; undefined if it has a line that `wg addconf` would refuse or that Croft never writes, or a second
- * line of the same kind, which may belong to another peer.
+ * Parses a peer's file; undefined if it has a line that `wg addconf` would refuse or that Croft
+ * never writes, or a second line of the same kind, which may belong to another peer.
  */
 export function parsePeerFile(text: string): PeerSettings | undefined {
   const values: Record<string, string> = {};

@@ -1,4 +1,7 @@
-/** How two revisions of a chart differ. Only names and paths are quoted, since any value may be a secret. */
+/**
+ * How two revisions of a chart differ. Only names and paths are quoted, since any value may be a
+ * secret.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { isMapping } from "#inventory/is-mapping";
 import { differingFields } from "../../kubernetes/live/api/differences";
@@ -37,7 +40,10 @@ const isKept = (object: Released) => annotationsOf(object)["helm.sh/resource-pol
 
 const maxPaths = 4;
 
-/** A new version of a chart changes a label on all its objects, so those with nothing else are only counted. */
+/**
+ * A new version of a chart changes a label on all its objects, so those with nothing else are only
+ * counted.
+ */
 export function describeObjectChanges(changes: readonly ObjectChange[]): string[] {
   const lines = changes.flatMap(({ old, next }) => {
     if (old === undefined) return `+ ${nameOf(next!)}`;

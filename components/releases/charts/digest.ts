@@ -3,11 +3,13 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join, relative, sep } from "node:path";
 
 /**
- * Hex SHA-256 over a chart's files: their paths below the chart in byte order, and their contents. Helm's plugin
- * compares a release only by values and chart version, so an edited template would change nothing without it.
+ * Hex SHA-256 over a chart's files: their paths below the chart in byte order, and their contents.
+ * Helm's plugin compares a release only by values and chart version, so an edited template would
+ * change nothing without it.
  *
  * @param chart a chart directory or a .tgz, relative to the working directory
- * @param unused paths below the chart of templates that render nothing for the release, and so must not change it
+ * @param unused paths below the chart of templates that render nothing for the release, and so must
+ * not change it
  * @throws Error of the file system when the chart cannot be read
  */
 export function chartDigest(chart: string, unused: readonly string[] = []): string {

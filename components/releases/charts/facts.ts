@@ -178,7 +178,10 @@ function imagesOf(object: Released): ChartImage[] {
     }));
 }
 
-/** A generated certificate does not count: its CA is in other objects too, such as a webhook's `caBundle`. */
+/**
+ * A generated certificate does not count: its CA is in other objects too, such as a webhook's
+ * `caBundle`.
+ */
 function generatedKeys(secrets: readonly Released[], again: readonly Released[]): GeneratedKeys {
   const entries = secrets.flatMap((secret) => {
     const { name } = secret.metadata;

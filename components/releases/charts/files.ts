@@ -24,7 +24,9 @@ export interface ChartFile {
   readonly metadata: ChartMetadata;
   /** Hex SHA-256 of its files. */
   readonly digest: string;
-  /** Path of the script that applies Croft's edits to its output. @default absent: there are none */
+  /**
+   * Path of the script that applies Croft's edits to its output. @default absent: there are none
+   */
   readonly postRenderer?: string;
 }
 
@@ -85,7 +87,8 @@ function writePostRenderer(project: string, edits: ChartEdits): string {
 }
 
 /**
- * A chart's name and version, as Helm will record them. The version of a published chart may be spelled differently there.
+ * A chart's name and version, as Helm will record them. The version of a published chart may be
+ * spelled differently there.
  * @param chart a chart directory or a .tgz, relative to the working directory
  * @returns empty strings for a chart that cannot be read, which Helm reports
  */

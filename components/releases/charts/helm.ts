@@ -2,7 +2,10 @@ import { findHelm } from "#artifacts/helm";
 import { command } from "#inventory/suggest";
 import type { ChartSource } from "./rendering";
 
-/** Without a cluster, Helm knows the API's groups and versions, but not these kinds, which charts ask for. */
+/**
+ * Without a cluster, Helm knows the API's groups and versions, but not these kinds, which charts
+ * ask for.
+ */
 const builtInKinds = [
   ...["Deployment", "StatefulSet", "DaemonSet"].map((kind) => `apps/v1/${kind}`),
   ...["Ingress", "IngressClass", "NetworkPolicy"].map((kind) => `networking.k8s.io/v1/${kind}`),

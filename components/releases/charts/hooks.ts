@@ -4,13 +4,16 @@ import type { Released } from "../live/manifest";
 import { hookEventsOf } from "./objects";
 
 /**
- * Helm runs a post hook after the pods are ready only if it waits for them itself. Without that wait, Pulumi's plugin also gives a
- * delete hook no timeout.
+ * Helm runs a post hook after the pods are ready only if it waits for them itself. Without that
+ * wait, Pulumi's plugin also gives a delete hook no timeout.
  */
 export const needsHelmsWait = (object: Released) =>
   /post-(install|upgrade)|(pre|post)-delete/.test(hookEventsOf(object));
 
-/** After a failed installation, Pulumi upgrades the release. @returns advice if that would skip a hook, and else undefined */
+/**
+ * After a failed installation, Pulumi upgrades the release.
+ * @returns advice if that would skip a hook, and else undefined
+ */
 export function skippedHookAdvice(newest: StoredRelease): string | undefined {
   const { name, namespace, info, hooks = [] } = newest;
   // See helm pkg/action/install.go, failRelease.

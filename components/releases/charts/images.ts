@@ -7,7 +7,10 @@ import type { Release } from "../schema";
 import type { ChartImage } from "./rendering";
 import { secretPlaceholder } from "./prerender";
 
-/** As containerd reads it, so a missing tag is `latest`. Undefined for anything else, such as a webhook's placeholder. */
+/**
+ * As containerd reads it, so a missing tag is `latest`. Undefined for anything else, such as a
+ * webhook's placeholder.
+ */
 export function parseChartImage(written: string): ImageReference | undefined {
   const image = written.replace(/^index\.docker\.io\//, "docker.io/");
   return parseImage(image) ?? parseImage(image.replace(/(@|$)/, ":latest$1"));
@@ -22,7 +25,10 @@ export function chartImages({ rendering }: Release): Parsed[] {
   });
 }
 
-/** The workers that its `nodeSelector` admits, as far as the inventory has their labels. Affinities are not evaluated. */
+/**
+ * The workers that its `nodeSelector` admits, as far as the inventory has their labels. Affinities
+ * are not evaluated.
+ */
 function nodesOf(site: Site, { nodeSelector }: ChartImage): readonly Host[] {
   const matches = ({ name, architecture, labels }: Host) => {
     const all: Record<string, string> = {
@@ -44,7 +50,10 @@ const runnersOf = (site: Site, sources: ArtifactSources, image: Parsed) =>
 const isUnpublished = ({ catalogue }: ArtifactSources, { reference }: Parsed) =>
   catalogue.some(({ source, unpublished }) => unpublished && source === taggedImage(reference));
 
-/** The locked references, by the chart's own. A mirror may have a digest for each architecture, and then none fits a mixed site. */
+/**
+ * The locked references, by the chart's own. A mirror may have a digest for each architecture, and
+ * then none fits a mixed site.
+ */
 export function pinsOf(
   site: Site,
   sources: ArtifactSources,

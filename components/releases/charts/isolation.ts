@@ -2,7 +2,9 @@
 import type { Site } from "#inventory/site";
 import type { Release } from "../schema";
 
-/** In a namespace of its own, the policy selects all pods, and so those of hooks and operators too. */
+/**
+ * In a namespace of its own, the policy selects all pods, and so those of hooks and operators too.
+ */
 export const hasOwnNamespace = ({ releases }: Site, { name, namespace }: Release): boolean =>
   !/^(default$|kube-|croft-)/.test(namespace) &&
   !releases.some((other) => other.namespace === namespace && other.name !== name);

@@ -1,4 +1,7 @@
-/** A folder of plain manifests becomes a chart, so that Helm installs, upgrades and removes it like any other. */
+/**
+ * A folder of plain manifests becomes a chart, so that Helm installs, upgrades and removes it like
+ * any other.
+ */
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { LineCounter, parseAllDocuments } from "yaml";
@@ -23,7 +26,8 @@ const template = `{{- range $path, $_ := .Files.Glob "objects/*" }}
 `;
 
 /**
- * The release with that chart in place of its folder. Its values only list the images, so that a change of one is an upgrade.
+ * The release with that chart in place of its folder. Its values only list the images, so that a
+ * change of one is an upgrade.
  * @throws UsageError with the file and line of a bad manifest
  */
 export function withManifestsChart(release: Release, project: string): Release {
@@ -37,7 +41,8 @@ export function withManifestsChart(release: Release, project: string): Release {
   if (!existsSync(valuesFile)) {
     const objects = texts
       .flatMap(([file, text]) => objectsIn(file, text, name))
-      // Helm creates it. As an object of the release, it would be deleted with it, and take its neighbours along.
+      // Helm creates it. As an object of the release, it would be deleted with it, and take its
+      // neighbours along.
       .filter(({ object }) => object.kind !== "Namespace" || object.metadata.name !== namespace);
     const put = (file: string, text: string) => putWorkFile(project, `${place}/${file}`, text);
     put("Chart.yaml", "apiVersion: v2\nname: manifests\nversion: 1.0.0\n");

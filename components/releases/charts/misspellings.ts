@@ -1,6 +1,7 @@
 /**
- * Helm ignores a value that no template reads. A chart's defaults list only some of its keys, and none of its free-form maps, so a key
- * counts as misspelt only if rendering proves it: it has no effect as it is written, and would have one as the known key beside it.
+ * Helm ignores a value that no template reads. A chart's defaults list only some of its keys, and
+ * none of its free-form maps, so a key counts as misspelt only if rendering proves it: it has no
+ * effect as it is written, and would have one as the known key beside it.
  */
 import { isMapping } from "#inventory/is-mapping";
 import { suggest } from "#inventory/suggest";

@@ -1,4 +1,7 @@
-/** Questions about rendered Kubernetes objects. No API server has validated them, so any field may be missing. */
+/**
+ * Questions about rendered Kubernetes objects. No API server has validated them, so any field may
+ * be missing.
+ */
 import { valueAt } from "#inventory/source";
 import { annotationsOf, type Fields, fieldsOf } from "../../kubernetes/live/api/fields";
 import type { Released } from "../live/manifest";

@@ -45,7 +45,9 @@ export interface ChartEdits {
     readonly from: Audience;
     /** @default absent: the site has no tunnel, or they are private */
     readonly throughTunnel?: true;
-    /** The classes of ingress controllers that the owner has installed. Their Ingresses stay too. */
+    /**
+     * The classes of ingress controllers that the owner has installed. Their Ingresses stay too.
+     */
     readonly otherClasses: readonly string[];
     /** @default absent: none of them gets a login */
     readonly logins?: Logins & { readonly middlewares: readonly string[] };
@@ -141,7 +143,10 @@ function place(workload: Released, host: string | undefined): boolean {
   return true;
 }
 
-/** The selector, which cannot be changed, stays as it is. @returns whether it has changed the workload */
+/**
+ * The selector, which cannot be changed, stays as it is.
+ * @returns whether it has changed the workload
+ */
 function addLabel(workload: Released, release: string | undefined): boolean {
   if (release === undefined) return false;
   const template = podTemplateOf(workload);
@@ -154,8 +159,9 @@ function addLabel(workload: Released, release: string | undefined): boolean {
 const writerLabel = "croft.internal/writer";
 
 /**
- * A rolling update starts the new pod while the old one still writes to their claim, and so does an eviction or a silent node. All nodes
- * have one OS, so the anti-affinity holds the successor back until that pod is gone. Several replicas share a claim in any case.
+ * A rolling update starts the new pod while the old one still writes to their claim, and so does an
+ * eviction or a silent node. All nodes have one OS, so the anti-affinity holds the successor back
+ * until that pod is gone. Several replicas share a claim in any case.
  * @returns whether it has changed the workload
  */
 function keepOneWriter(workload: Released): boolean {
@@ -196,7 +202,10 @@ const choosesNodes = ({ nodeName, nodeSelector, affinity, topologySpreadConstrai
     JSON.stringify([affinity, topologySpreadConstraints]),
   );
 
-/** Traefik disables a router whose middleware it lacks, so a private Ingress is never served without it. */
+/**
+ * Traefik disables a router whose middleware it lacks, so a private Ingress is never served without
+ * it.
+ */
 function served(
   ingress: Fields,
   guards: readonly string[],

@@ -1,4 +1,7 @@
-/** Renders charts without a cluster and without secrets, since DNS records, certificates and the lock file depend on them. */
+/**
+ * Renders charts without a cluster and without secrets, since DNS records, certificates and the
+ * lock file depend on them.
+ */
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -30,7 +33,10 @@ interface WithCharts {
   readonly kubernetes?: { readonly version: string } | undefined;
 }
 
-/** Adds the `rendering` to each release from a chart. Helm runs only for those whose chart or values are new to this project folder. */
+/**
+ * Adds the `rendering` to each release from a chart. Helm runs only for those whose chart or values
+ * are new to this project folder.
+ */
 export function withRenderedCharts<Site extends WithCharts>(site: Site, project: string): Site {
   const kubeVersion = site.kubernetes?.version ?? "";
   const apiVersions = new Set<string>();

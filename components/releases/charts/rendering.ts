@@ -28,7 +28,10 @@ export interface IngressRule {
   readonly isHook?: true;
   /** Whether it is a hook that the admission policy leaves public. @default absent: it is not */
   readonly isPublicHook?: true;
-  /** An annotation with which another ingress controller would refuse clients. @default absent: it has none */
+  /**
+   * An annotation with which another ingress controller would refuse clients.
+   * @default absent: it has none
+   */
   readonly foreignAuth?: string;
   /** Empty if it names none. */
   readonly className: string;
@@ -43,9 +46,13 @@ export interface IngressRule {
 export interface ChartService {
   readonly name: string;
   readonly selector: Readonly<Record<string, string>>;
-  /** Whether it is a NodePort or a LoadBalancer, or has `externalIPs`. @default absent: it is not */
+  /**
+   * Whether it is a NodePort or a LoadBalancer, or has `externalIPs`. @default absent: it is not
+   */
   readonly isPublished?: true;
-  /** Whether it is only a name, or its workloads have no replicas. @default absent: it leads to pods */
+  /**
+   * Whether it is only a name, or its workloads have no replicas. @default absent: it leads to pods
+   */
   readonly isIdle?: true;
   /** `target` is the number or the name of the pods' port. */
   readonly ports: readonly {
@@ -56,7 +63,10 @@ export interface ChartService {
     readonly isNotTcp?: true;
     /** @default absent: the chart names none */
     readonly nodePort?: number;
-    /** Where its pods listen on their node, by `hostNetwork` or `hostPort`. @default absent: they do not */
+    /**
+     * Where its pods listen on their node, by `hostNetwork` or `hostPort`.
+     * @default absent: they do not
+     */
     readonly hostPort?: number;
   }[];
 }
@@ -104,7 +114,10 @@ export interface ChartFacts {
   readonly claims: { readonly created: readonly string[]; readonly mounted: readonly string[] };
   /** What the created ones ask for, except those that name their own volume. */
   readonly requests: readonly ClaimRequest[];
-  /** The StorageClasses that it defines, or has PersistentVolumes of. Null stands for claims that name no class. */
+  /**
+   * The StorageClasses that it defines, or has PersistentVolumes of. Null stands for claims that
+   * name no class.
+   */
   readonly storageClasses: readonly (string | null)[];
   /** The names of its Services of the type LoadBalancer. */
   readonly loadBalancers: readonly string[];

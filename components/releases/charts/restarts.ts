@@ -1,4 +1,7 @@
-/** A pod reads its ConfigMaps and Secrets when it starts, and Kubernetes does not restart it when they change. */
+/**
+ * A pod reads its ConfigMaps and Secrets when it starts, and Kubernetes does not restart it when
+ * they change.
+ */
 import { isDeepStrictEqual } from "node:util";
 import { without } from "../../kubernetes/live/api/fields";
 import type { StoredRelease } from "../../kubernetes/live/api/helm-records";

@@ -101,7 +101,10 @@ export function rulesOf(ingress: Released, services: readonly ChartService[]): I
 /** A port of a Service. One that is not known may be any. */
 export type Backend = Pick<IngressRule, "service" | "port">;
 
-/** Whether both may lead to the same port of the same pods, as a headless Service and its ordinary twin do. */
+/**
+ * Whether both may lead to the same port of the same pods, as a headless Service and its ordinary
+ * twin do.
+ */
 export function isSameBackend(
   backend: Backend,
   other: Backend,
@@ -133,7 +136,9 @@ export interface Logins {
   readonly outranking: readonly string[];
 }
 
-/** Whether requests reach an application by this rule that would have to pass its login otherwise. */
+/**
+ * Whether requests reach an application by this rule that would have to pass its login otherwise.
+ */
 export const bypassesLogin = (
   rule: IngressRule,
   { backends, outranking }: Logins,

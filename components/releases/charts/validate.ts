@@ -31,7 +31,10 @@ export const describeFailure = (failure: string): string =>
     ? ""
     : "\nCorrect its values. If the chart renders only while it is being installed, add `prerender: false`.");
 
-/** Whether a run would remove DNS records, scrapes, pins or volumes if it went on without the rendering. */
+/**
+ * Whether a run would remove DNS records, scrapes, pins or volumes if it went on without the
+ * rendering.
+ */
 const needsRendering = (
   { web, volumes }: Site,
   { lock }: ArtifactSources,

@@ -14,7 +14,9 @@ const names =
 /** Kubernetes' spelling: "NET_ADMIN" for "cap_net_admin". */
 export const capabilityName = (written: string) => written.toUpperCase().replace(/^CAP_/, "");
 
-/** Kubernetes accepts any name, so after a typo the container would start without the capability. */
+/**
+ * Kubernetes accepts any name, so after a typo the container would start without the capability.
+ */
 export const capability = text((value) => {
   if (names.includes(value)) return undefined;
   const meant = suggest(capabilityName(value), names) ?? "one like NET_ADMIN";

@@ -13,7 +13,9 @@ export interface ContainerPort {
   readonly protocol: "TCP" | "UDP";
 }
 
-/** A claim of the default class, its counterpart on the node's own disk, or a folder of the host. */
+/**
+ * A claim of the default class, its counterpart on the node's own disk, or a folder of the host.
+ */
 export type ContainerVolume = { readonly mountPath: string; readonly readOnly: boolean } & (
   | { readonly claim: string; readonly size: string }
   | { readonly claim: string; readonly size: string; readonly local: true; readonly disk?: string }
@@ -24,7 +26,9 @@ export type ContainerVolume = { readonly mountPath: string; readonly readOnly: b
 export interface Container {
   /** Also that of its Service. */
   readonly name: string;
-  /** The container whose pod it runs in: itself, unless it shares a network or is an init container. */
+  /**
+   * The container whose pod it runs in: itself, unless it shares a network or is an init container.
+   */
   readonly pod: string;
   readonly image: ImageReference;
   /** @default absent: its image is pulled from a registry */
@@ -67,7 +71,9 @@ export interface Container {
   readonly millicores?: number;
   /** @default absent: the pod's name */
   readonly hostname?: string;
-  /** The container that waits for this one to complete. @default absent: it is not an init container */
+  /**
+   * The container that waits for this one to complete. @default absent: it is not an init container
+   */
   readonly runBefore?: string;
   /** A cron schedule. @default absent: it keeps running */
   readonly schedule?: string;
@@ -191,7 +197,9 @@ export function portsOf(written: readonly (string | number | undefined)[]): Cont
   }));
 }
 
-/** "db-var-lib-mysql", a DNS label. The data are found by this name, so the rule must never change. */
+/**
+ * "db-var-lib-mysql", a DNS label. The data are found by this name, so the rule must never change.
+ */
 export function claimName(container: string, mountPath: string): string {
   const full = `${container}${mountPath}`;
   const name = full

@@ -8,7 +8,10 @@ import type { Release } from "../schema";
 import { allowAdvice, allows } from "../schema/allowances";
 import { type Container, isWithin } from "./containers";
 
-/** Whether a host can run a container's image. It is assumed to, if the lock file has only the image's digest. */
+/**
+ * Whether a host can run a container's image. It is assumed to, if the lock file has only the
+ * image's digest.
+ */
 export function canRun(
   sources: ArtifactSources,
   { architecture }: Host,
@@ -18,7 +21,10 @@ export function canRun(
   return !rows.some(isRead) || rows.some((row) => row.architecture === architecture);
 }
 
-/** The workers that the scheduler may choose for the pod of these containers, whatever their images are. */
+/**
+ * The workers that the scheduler may choose for the pod of these containers, whatever their images
+ * are.
+ */
 export function candidatesFor(site: Site, members: readonly Container[]): readonly Host[] {
   const workers = withRole(site, "worker");
   const named = workers.filter(({ name }) => members.some(({ host }) => host === name));
@@ -33,7 +39,10 @@ export const runnersAmong = (
   members: readonly Container[],
 ) => hosts.filter((host) => members.every((container) => canRun(sources, host, container)));
 
-/** The architecture that a pod must be kept to; undefined if every worker that may get it can run it. */
+/**
+ * The architecture that a pod must be kept to; undefined if every worker that may get it can run
+ * it.
+ */
 export function onlyArchitecture(
   site: Site,
   sources: ArtifactSources,
@@ -44,7 +53,10 @@ export function onlyArchitecture(
   return runners.length === candidates.length ? undefined : runners[0]?.architecture;
 }
 
-/** Upstream's digest is that of an index, the same for all architectures. A mirror's lock file may have only the site's. */
+/**
+ * Upstream's digest is that of an index, the same for all architectures. A mirror's lock file may
+ * have only the site's.
+ */
 export function digestOf(
   site: Site,
   sources: ArtifactSources,
@@ -104,8 +116,9 @@ function architectureReason(
 }
 
 /**
- * One sentence for each VOLUME of an image that is not a mount path of its container. A volume at a parent folder does not
- * cover it: containerd mounts a temporary folder at each VOLUME unless the pod mounts exactly that path.
+ * One sentence for each VOLUME of an image that is not a mount path of its container. A volume at a
+ * parent folder does not cover it: containerd mounts a temporary folder at each VOLUME unless the
+ * pod mounts exactly that path.
  * @see containerd, `volumeMounts` in the CRI server's container_create.go
  */
 export function imageWarnings(site: Site, sources: ArtifactSources): string[] {

@@ -25,7 +25,10 @@ export function scheduledJobs(releases: readonly Release[]): ScheduledJob[] {
   });
 }
 
-/** Whether a container is a job, or an init container of one. @param all the containers of its release */
+/**
+ * Whether a container is a job, or an init container of one.
+ * @param all the containers of its release
+ */
 export function runsOnSchedule({ pod }: Container, all: readonly Container[]): boolean {
   return all.some(({ name, schedule }) => name === pod && schedule !== undefined);
 }

@@ -16,7 +16,10 @@ export interface Schedule {
   readonly eitherDay: boolean;
 }
 
-/** How late a run may start before it counts as missed. A backup or a reboot delays it by a few minutes. */
+/**
+ * How late a run may start before it counts as missed. A backup or a reboot delays it by a few
+ * minutes.
+ */
 export const graceSeconds = 900;
 
 interface Field {
@@ -78,7 +81,10 @@ export function parseSchedule(text: string): Schedule | string {
   return nextRun(schedule, new Date(0)) ? schedule : "names a day that does not exist";
 }
 
-/** The first time of the schedule after a moment. Undefined if there is none in eight years, the longest gap between leap days. */
+/**
+ * The first time of the schedule after a moment. Undefined if there is none in eight years, the
+ * longest gap between leap days.
+ */
 export function nextRun(schedule: Schedule, after: Date): Date | undefined {
   const { minutes, hours, days, months, weekdays, eitherDay } = schedule;
   const day = new Date(after);

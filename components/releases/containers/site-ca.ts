@@ -4,7 +4,10 @@ export const caBundle = {
   inContainer: "/etc/croft/ca-bundle.crt",
 } as const;
 
-/** Of OpenSSL and Go, curl, Git, Node.js, and Python's Requests. All but that of Node.js replace the image's own CAs. */
+/**
+ * Of OpenSSL and Go, curl, Git, Node.js, and Python's Requests. All but that of Node.js replace the
+ * image's own CAs.
+ */
 export const caVariables = Object.fromEntries(
   [
     "SSL_CERT_FILE",

@@ -1,4 +1,7 @@
-/** Keeps a release from starting on its data with the secrets of another `secretSeed`, also after a `destroy`. */
+/**
+ * Keeps a release from starting on its data with the secrets of another `secretSeed`, also after a
+ * `destroy`.
+ */
 import type { Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { rows, wordAndRest } from "#provider/text";
@@ -47,7 +50,10 @@ export async function seedRefusals(
   );
 }
 
-/** The generated secrets that had another value. The workers are asked for those that the state does not know. */
+/**
+ * The generated secrets that had another value. The workers are asked for those that the state does
+ * not know.
+ */
 async function changedSecrets(
   reader: Reader,
   { generated, ...declared }: ReleaseDataInputs,

@@ -20,7 +20,8 @@ import { generatedSecretsOf, planDataUsers } from "./mounts";
 import type { DataPlaces } from "./refusals";
 
 /**
- * The resource that every release waits for, so that a run without a preview is refused before it changes any.
+ * The resource that every release waits for, so that a run without a preview is refused before it
+ * changes any.
  * @param secretValues by full name
  */
 export function dataGuard(

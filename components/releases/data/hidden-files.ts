@@ -17,7 +17,10 @@ import {
 
 type Declared = DataHosts & Pick<ReleaseDataInputs, "namespaces">;
 
-/** The volumes that containers get at paths where they had none. @param installed the releases of the last run */
+/**
+ * The volumes that containers get at paths where they had none.
+ * @param installed the releases of the last run
+ */
 export function addedMounts(
   before: DataVolumes,
   after: DataVolumes,
@@ -31,7 +34,10 @@ export function addedMounts(
     .filter((mount) => installed.includes(mount.release) && !known.has(identityOf(mount)));
 }
 
-/** Asks the workers that are on, and fails if one does not answer. @returns the refusal, if there is one */
+/**
+ * Asks the workers that are on, and fails if one does not answer.
+ * @returns the refusal, if there is one
+ */
 export async function hiddenFilesFault(
   reader: Reader,
   mount: StoredMount,

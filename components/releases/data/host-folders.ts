@@ -10,9 +10,10 @@ import { isWithin, type Container } from "../containers/containers";
 import type { Release } from "../schema";
 
 /**
- * The folders of a container that may be on a disk or share of its node's /etc/fstab, so that its pod has to wait for that.
- * Croft mounts the shared filesystems itself, and pods wait for these in another way. Volumes on NFS are still included, so
- * that no pod restarts when a site's only node starts exporting its disk.
+ * The folders of a container that may be on a disk or share of its node's /etc/fstab, so that its
+ * pod has to wait for that. Croft mounts the shared filesystems itself, and pods wait for these in
+ * another way. Volumes on NFS are still included, so that no pod restarts when a site's only node
+ * starts exporting its disk.
  */
 export function awaitedFolders(site: Site, release: Release, { volumes }: Container): string[] {
   if (allows(release, "unmounted-paths")) return [];
@@ -34,8 +35,8 @@ export interface AwaitedFolder {
 }
 
 /**
- * The awaited folders of all releases. A pod that may run on any of several workers has its volumes on shared files, so it
- * has none.
+ * The awaited folders of all releases. A pod that may run on any of several workers has its volumes
+ * on shared files, so it has none.
  */
 export function planAwaitedFolders(site: Site): AwaitedFolder[] {
   const ofImages = site.releases.flatMap((release) =>

@@ -22,7 +22,10 @@ export interface LeftVolume {
   readonly to?: StoredMount | undefined;
 }
 
-/** Removing a container or a release together with its volume is not reported, unless a new one looks like its successor. */
+/**
+ * Removing a container or a release together with its volume is not reported, unless a new one
+ * looks like its successor.
+ */
 export function leftVolumes(before: DataVolumes, after: DataVolumes): LeftVolume[] {
   const added = mountsOnlyIn(after, before);
   const staying = Object.keys(after).map((key) => key.split("/", 2).join("/"));
@@ -46,7 +49,10 @@ export function leftVolumes(before: DataVolumes, after: DataVolumes): LeftVolume
 const nameOf = ({ release, container }: StoredMount) =>
   container === undefined ? release : containerKey(release, container);
 
-/** A claim is the same on every host, and `move` takes it along. Each release has its own use of a `path`. */
+/**
+ * A claim is the same on every host, and `move` takes it along. Each release has its own use of a
+ * `path`.
+ */
 function identityOf(mount: StoredMount): string {
   const { release, source } = mount;
   return JSON.stringify(

@@ -1,4 +1,7 @@
-/** The input `mounts` of ReleaseData: the folder behind each mount of each container, for images and charts alike. */
+/**
+ * The input `mounts` of ReleaseData: the folder behind each mount of each container, for images and
+ * charts alike.
+ */
 import { posix } from "node:path";
 import type { Site } from "#inventory/site";
 import { isSystemPath } from "../../data/volumes/backup-modes";
@@ -9,7 +12,10 @@ import type { Release } from "../schema";
 import { dataMountOf, majorOf, presumedMajor } from "../upgrade/postgres/layout";
 import { containerKey, type DataVolumes, pgdataMount, type Source, sourceOf } from "./mounts";
 
-/** The location of a claim that Croft does not serve. Nobody can look into it, so it counts as having files. */
+/**
+ * The location of a claim that Croft does not serve. Nobody can look into it, so it counts as
+ * having files.
+ */
 const foreignStorage = "other storage";
 
 type Mounts = Record<string, Source>;
@@ -18,7 +24,10 @@ export function planMounts(site: Site): DataVolumes {
   return Object.fromEntries(site.releases.flatMap((release) => mountsOfRelease(site, release)));
 }
 
-/** By "RELEASE/CONTAINER". A chart's have the workload at the end, since two may name a container alike. */
+/**
+ * By "RELEASE/CONTAINER". A chart's have the workload at the end, since two may name a container
+ * alike.
+ */
 export function mountsOfRelease(site: Site, release: Release): [string, Mounts][] {
   const volumes = volumesOf(site, release).filter(({ name }) => !isSystemPath(name));
   const ofImages = (release.programs ?? []).map(({ name }): [string, Mounts] => [

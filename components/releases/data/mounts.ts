@@ -1,4 +1,7 @@
-/** The flat format in which `ReleaseData` keeps the volumes of the last run. Only this module knows what its keys mean. */
+/**
+ * The flat format in which `ReleaseData` keeps the volumes of the last run. Only this module knows
+ * what its keys mean.
+ */
 import { posix } from "node:path";
 import type { Site } from "#inventory/site";
 import { sortedEntries } from "#inventory/sorted-entries";
@@ -10,22 +13,26 @@ import type { Release } from "../schema";
 import { fullName, mentionsIn, secretSettings, seedSetting } from "../secrets/secrets";
 
 /**
- * A claim as "NAMESPACE/NAME", with its location as `host` if it is local; or a folder of a host. Only the input `mounts` has a
- * `subPath`, the `host` of a folder, and folders that are only read.
+ * A claim as "NAMESPACE/NAME", with its location as `host` if it is local; or a folder of a host.
+ * Only the input `mounts` has a `subPath`, the `host` of a folder, and folders that are only read.
  */
 export type Source =
   | { readonly claim: string; readonly host?: string; readonly subPath?: string }
   | { readonly path: string; readonly host?: Location; readonly readOnly?: true };
 
-/** Stands in the place of a mount path for the folder in which a chart's PostgreSQL looks for its data. */
+/**
+ * Stands in the place of a mount path for the folder in which a chart's PostgreSQL looks for its
+ * data.
+ */
 export const pgdataMount = "PGDATA";
 
 export const isPgdata = ({ mountPath }: { readonly mountPath: string }) =>
   mountPath === pgdataMount;
 
 /**
- * What each container keeps its data in, by "RELEASE/CONTAINER" and by mount path. The containers of a chart are unknown, so it
- * has the key "RELEASE", its rendered claims by name, and with secrets the claim "NAMESPACE/*".
+ * What each container keeps its data in, by "RELEASE/CONTAINER" and by mount path. The containers
+ * of a chart are unknown, so it has the key "RELEASE", its rendered claims by name, and with
+ * secrets the claim "NAMESPACE/*".
  */
 export type DataVolumes = Readonly<Record<string, Readonly<Record<string, Source>>>>;
 
@@ -82,7 +89,9 @@ export function planDataUsers(site: Site): DataUser[] {
   });
 }
 
-/** Those of a container's secrets that come from the seed, if it has data that may depend on them. */
+/**
+ * Those of a container's secrets that come from the seed, if it has data that may depend on them.
+ */
 export function generatedSecretsOf({ releases }: Site, { volumes, secrets }: DataUser): string[] {
   const settings = secretSettings(releases);
   const hasData = Object.keys(volumes).length > 0;

@@ -47,7 +47,8 @@ export async function dataRefusals(
   const circumstances = { ...declared, folders, workers };
   const hosts = { ...declared, workers: allWorkers(declared, live) };
   const isFilled = (mount: StoredMount) => mountHasFiles(reader, mount, folders, hosts);
-  // If the new place already has data, the release is returning to it, or they were copied or restored there.
+  // If the new place already has data, the release is returning to it, or they were copied or
+  // restored there.
   const stranded = await filtered(
     left,
     async ({ from, to }) => ((await isFilled(from)) ?? true) && !(to && (await isFilled(to))),

@@ -71,7 +71,8 @@ export function arrivalFault(
     };
   }
   if (from === undefined || abandoned.includes(claim)) return undefined;
-  // A host that has no folder for it may have been reinstalled, or may lack a disk. Other copies may be stale.
+  // A host that has no folder for it may have been reinstalled, or may lack a disk. Other copies
+  // may be stale.
   const hasArrived = isKnown ? hasData(folders, to, claim) : folders.get(to)?.get(claim)?.restored;
   if (hasArrived) return undefined;
   const { host: former } = parseLocation(from);

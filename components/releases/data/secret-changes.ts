@@ -31,7 +31,10 @@ interface VolumesAndSecrets {
   readonly secrets: SecretDigests;
 }
 
-/** A renamed container is recognised by its claims. A secret that is only added or removed changes no password. */
+/**
+ * A renamed container is recognised by its claims. A secret that is only added or removed changes
+ * no password.
+ */
 export function secretChanges(before: VolumesAndSecrets, after: VolumesAndSecrets): SecretChange[] {
   const removedKeys = Object.keys(before.volumes).filter((key) => !(key in after.volumes));
   return sortedEntries(after.volumes).flatMap(([key, mounts]) => {
@@ -68,7 +71,10 @@ export function describeSecretChange({ key, sources, lost, gained }: SecretChang
   );
 }
 
-/** The claims of new releases with secrets, in a namespace of another name. A rename takes two runs, so the state cannot tell. */
+/**
+ * The claims of new releases with secrets, in a namespace of another name. A rename takes two runs,
+ * so the state cannot tell.
+ */
 export function possibleHeirs(
   before: DataVolumes,
   { volumes, secrets }: VolumesAndSecrets,

@@ -18,8 +18,9 @@ interface Writer {
 }
 
 /**
- * A warning for each folder of the CephFS that pods on several hosts can write to, if one of these hosts has ceph-fuse. The
- * inventory says neither which distribution a host runs, nor what a chart mounts.
+ * A warning for each folder of the CephFS that pods on several hosts can write to, if one of these
+ * hosts has ceph-fuse. The inventory says neither which distribution a host runs, nor what a chart
+ * mounts.
  */
 export function sharedWriterWarnings(site: Site): string[] {
   if (site.storage === undefined) return [];

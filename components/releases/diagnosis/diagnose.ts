@@ -39,8 +39,8 @@ export interface Diagnosis {
 }
 
 /**
- * The pod that each workload or unfinished hook of a release has created last. An older one may be one that it replaces, and may print a secret that the
- * stack no longer has.
+ * The pod that each workload or unfinished hook of a release has created last. An older one may be
+ * one that it replaces, and may print a secret that the stack no longer has.
  * @throws ManifestError, and whatever `get` does
  */
 export async function latestPods(api: KubernetesApi, named: Named): Promise<Pod[]> {

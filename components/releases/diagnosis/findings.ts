@@ -201,7 +201,9 @@ export const specOf = ({ spec }: Pod, container: string) =>
     ({ name }) => name === container,
   );
 
-/** The port on which the kubelet asks a container whether it is ready; undefined if it uses none. */
+/**
+ * The port on which the kubelet asks a container whether it is ready; undefined if it uses none.
+ */
 export function probedPortOf(pod: Pod, container: string): number | undefined {
   const { readinessProbe, startupProbe, ports = [] } = specOf(pod, container) ?? {};
   const probe = readinessProbe ?? startupProbe;

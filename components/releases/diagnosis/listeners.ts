@@ -12,7 +12,10 @@ export interface Listener {
   readonly isLoopback: boolean;
 }
 
-/** The kernel prints each 32-bit word of an address in the machine's byte order, which is little-endian on all that Croft supports. */
+/**
+ * The kernel prints each 32-bit word of an address in the machine's byte order, which is
+ * little-endian on all that Croft supports.
+ */
 const loopback = /^((0{16}FFFF0000)?[0-9A-F]{6}7F|0{24}01000000)$/;
 
 export const parseListeners = (stdout: string): Listener[] =>
@@ -35,8 +38,8 @@ export async function listenersOf(
 }
 
 /**
- * The finding stays one of a start, since servers open other ports first, and the images of databases initialise them on the loopback
- * address.
+ * The finding stays one of a start, since servers open other ports first, and the images of
+ * databases initialise them on the loopback address.
  */
 export function withListeners(finding: Finding, listeners: readonly Listener[]): Finding {
   const { pod, container } = finding;

@@ -5,7 +5,10 @@ import { newestRevision } from "../live/record";
 import type { Release } from "../schema";
 import { fullName, mentionsIn, secretsRelease, stringsIn } from "../secrets/secrets";
 
-/** The values that the logs of a release may contain, for a command that does not have the stack's passphrase. */
+/**
+ * The values that the logs of a release may contain, for a command that does not have the stack's
+ * passphrase.
+ */
 export async function liveSecretsOf(
   api: KubernetesApi,
   site: Site,

@@ -7,7 +7,10 @@ const maxLines = 10;
 const maxLineLength = 300;
 const readLines = 300;
 
-/** The last log lines of a container, without secrets. One that waits for its restart has those of its last run. */
+/**
+ * The last log lines of a container, without secrets. One that waits for its restart has those of
+ * its last run.
+ */
 export async function logOf(
   api: KubernetesApi,
   { metadata }: Pod,
@@ -43,13 +46,19 @@ export const renderLog = (container: string, lines: readonly string[]): string[]
     ? []
     : [`Last log lines of ${container}:`, ...lines.map((line) => `  ${line}`)];
 
-/** Of lines that differ only in their numbers, the last one. Probes and Croft's own requests would push out all others. */
+/**
+ * Of lines that differ only in their numbers, the last one. Probes and Croft's own requests would
+ * push out all others.
+ */
 function lastDistinct(lines: readonly string[]): string[] {
   const shapes = lines.map((line) => line.replace(/\d+/g, "0"));
   return lines.filter((_, at) => shapes.lastIndexOf(shapes[at]!) === at).slice(-maxLines);
 }
 
-/** A log without secrets, colours and control characters. Long lines are cut only after masking, so that no secret is cut. */
+/**
+ * A log without secrets, colours and control characters. Long lines are cut only after masking, so
+ * that no secret is cut.
+ */
 export function quotableLines(log: string, secrets: readonly string[]): string[] {
   const pieces = secrets.flatMap(spellingsOf).sort((left, right) => right.length - left.length);
   return mask(stripVTControlCharacters(log), pieces)
@@ -59,7 +68,10 @@ export function quotableLines(log: string, secrets: readonly string[]): string[]
     .map((line) => (line.length > maxLineLength ? `${line.slice(0, maxLineLength)}...` : line));
 }
 
-/** A secret as it is, in a URL, in JSON and in base64. A log may begin within it, so each of its lines counts too. */
+/**
+ * A secret as it is, in a URL, in JSON and in base64. A log may begin within it, so each of its
+ * lines counts too.
+ */
 function spellingsOf(secret: string): string[] {
   return [
     secret.trim(),

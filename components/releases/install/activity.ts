@@ -1,11 +1,15 @@
 /**
- * After the first error, the engine begins no further step. A release that fails within seconds would keep the others from being
- * installed, and leave one stopped that has just been backed up. So its error waits for them.
+ * After the first error, the engine begins no further step. A release that fails within seconds
+ * would keep the others from being installed, and leave one stopped that has just been backed up.
+ * So its error waits for them.
  */
 import type { Session } from "#provider/kind";
 import { pollUntil } from "#provider/poll";
 
-/** Helm's step lies between two of this provider's, and takes less than this unless it waits for a chart. */
+/**
+ * Helm's step lies between two of this provider's, and takes less than this unless it waits for a
+ * chart.
+ */
 const gapSeconds = 10;
 
 let running = 0;

@@ -8,9 +8,10 @@ import type { Revised } from "../upgrade/changes";
 import { sameVersions } from "../upgrade/versions";
 
 /**
- * Prepares the installation of a release that is deployed but missing from the state, as after a killed run. Helm refuses to
- * install under a name that is in use, but adopts the objects of a release that has no records. So the records are deleted, if
- * the installation repeats the deployed revision: Helm would not remove what another revision lacks.
+ * Prepares the installation of a release that is deployed but missing from the state, as after a
+ * killed run. Helm refuses to install under a name that is in use, but adopts the objects of a
+ * release that has no records. So the records are deleted, if the installation repeats the deployed
+ * revision: Helm would not remove what another revision lacks.
  * @returns why the release has to be imported instead; undefined if Helm can install it now
  */
 export async function prepareAdoption(

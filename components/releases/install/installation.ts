@@ -63,16 +63,22 @@ export interface Slot {
 }
 
 /**
- * What the program does while Helm runs: it limits how many releases are installed at a time, shows why the pods of a chart are not
- * ready, adopts a release that the state lacks, and has the engine retry after slow image pulls and while a webhook is starting. None of this can be in a provider, since Helm's is not ours.
+ * What the program does while Helm runs: it limits how many releases are installed at a time, shows
+ * why the pods of a chart are not ready, adopts a release that the state lacks, and has the engine
+ * retry after slow image pulls and while a webhook is starting. None of this can be in a provider,
+ * since Helm's is not ours.
  *
- * The limit is not made of dependencies, because the engine skips whatever depends on a failed resource.
+ * The limit is not made of dependencies, because the engine skips whatever depends on a failed
+ * resource.
  */
 export class Installations {
   private readonly slots: Slots;
   /** The releases that have their slot, and in which nothing has failed. */
   private readonly starting = new Set<string>();
-  /** Why pods were last found not ready, by release. After a timeout, Helm deletes the workloads that an upgrade has added. */
+  /**
+   * Why pods were last found not ready, by release. After a timeout, Helm deletes the workloads
+   * that an upgrade has added.
+   */
   private readonly lastDiagnoses = new Map<string, readonly Diagnosis[]>();
 
   /** @param secrets what is masked in logs */
@@ -85,8 +91,8 @@ export class Installations {
   }
 
   /**
-   * Asks for a slot when these resources are done. A release that is stopped for its backup needs one before that, or it would
-   * stay stopped while it waits.
+   * Asks for a slot when these resources are done. A release that is stopped for its backup needs
+   * one before that, or it would stay stopped while it waits.
    */
   slotAfter(resources: pulumi.Resource[]): Slot {
     if (pulumi.runtime.isDryRun()) return { begun: Promise.resolve(resources), end() {} };
@@ -102,7 +108,8 @@ export class Installations {
 
   /**
    * @param prerequisite what the release depends on
-   * @param create declares the release with these options, and what waits for its pods, which has the slot until it is done
+   * @param create declares the release with these options, and what waits for its pods, which has
+   * the slot until it is done
    */
   add<Made extends Steps>(
     installation: Installation,
@@ -129,7 +136,8 @@ export class Installations {
 
   /** Until the engine is done with the release. */
   private async watch(installation: Installation, { helm, ready }: Steps, onFailure: () => void) {
-    // The engine answers with the URN whether the release was unchanged, installed, skipped or has failed.
+    // The engine answers with the URN whether the release was unchanged, installed, skipped or has
+    // failed.
     const done = valueOf(ready.urn).then(() => true);
     const assistant = new HelmAssistant(installation);
     this.starting.add(installation.release);
@@ -255,7 +263,10 @@ function valueOf<T>(output: pulumi.OutputInstance<T>): Promise<T> {
   return new Promise((resolve) => output.apply(resolve));
 }
 
-/** Stands for the resource in a message. Given the resource itself, the SDK would hold all messages back until Helm has ended. */
+/**
+ * Stands for the resource in a message. Given the resource itself, the SDK would hold all messages
+ * back until Helm has ended.
+ */
 const subjectOf = ({ urn }: Installation) => ({ urn }) as pulumi.Resource;
 
 function progress(installation: Installation, text: string): void {

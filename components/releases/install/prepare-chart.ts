@@ -14,7 +14,10 @@ import { Readiness } from "../readiness/readiness";
 import { advanceRollout, awaitedObjects, readRollout } from "../readiness/rollout";
 import { startUndeclared } from "./undeclared-replicas";
 
-/** What the next revision of a chart needs, and Helm does not do. It comes between the backup and Helm. */
+/**
+ * What the next revision of a chart needs, and Helm does not do. It comes between the backup and
+ * Helm.
+ */
 export async function prepareChart(
   session: Pick<Session, "signal" | "progress">,
   api: KubernetesApi,
@@ -47,7 +50,10 @@ export class HelmAssistant {
     await this.endFailedHook(api, newest, isOtherStarting);
   }
 
-  /** A Job's retries outlast Helm's timeout. One that is past its deadline fails at once, and Helm with it. */
+  /**
+   * A Job's retries outlast Helm's timeout. One that is past its deadline fails at once, and Helm
+   * with it.
+   */
   private async endFailedHook(api: KubernetesApi, newest: StoredRelease, isOtherStarting: boolean) {
     const manifest =
       newest.hooks?.find((hook) => hook.last_run?.phase === "Running")?.manifest ?? "";

@@ -6,8 +6,8 @@ import { defaultStopSeconds } from "../../kubernetes/live/pods/stopping";
 import type { Release } from "../schema";
 
 /**
- * How long a run waits for the pods of a release: its `timeout`, or else five minutes plus any extra time that its old pods have to
- * stop.
+ * How long a run waits for the pods of a release: its `timeout`, or else five minutes plus any
+ * extra time that its old pods have to stop.
  */
 export function helmSecondsOf(
   release: Pick<Release, "programs" | "timeoutSeconds"> | undefined,
@@ -21,7 +21,9 @@ export const pullTimeoutSeconds = 1800;
 /** A pull that has taken less than this is not why Helm timed out. */
 const slowSeconds = 60;
 
-/** What a kubelet reports about a container: its reason is "Pulling", and then "Pulled" or "Failed". */
+/**
+ * What a kubelet reports about a container: its reason is "Pulling", and then "Pulled" or "Failed".
+ */
 interface ContainerEvent {
   readonly reason: string;
   readonly lastTimestamp: string | null;
@@ -37,8 +39,9 @@ interface Pull {
 }
 
 /**
- * Gives a release more time if Helm timed out waiting for images. Helm has one timeout for all causes; with a longer one, a
- * misspelled image or a crashing container would block the run just as long.
+ * Gives a release more time if Helm timed out waiting for images. Helm has one timeout for all
+ * causes; with a longer one, a misspelled image or a crashing container would block the run just as
+ * long.
  */
 export class SlowImages {
   private deadline: number | undefined;
@@ -50,7 +53,10 @@ export class SlowImages {
     private readonly intervalSeconds = 5,
   ) {}
 
-  /** After Helm has failed: waits until the images are pulled, and returns whether Helm should be retried. */
+  /**
+   * After Helm has failed: waits until the images are pulled, and returns whether Helm should be
+   * retried.
+   */
   async shouldRetry(api: KubernetesApi): Promise<boolean> {
     // A pull that finished before Helm's latest attempt does not justify a retry.
     const since = Date.now() - this.helmSeconds * 1000;

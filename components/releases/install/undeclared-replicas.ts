@@ -8,7 +8,10 @@ import { releasedObjects } from "../live/manifest";
 import { Resources, within } from "../kinds/release-objects/resources";
 import { heldAnnotation, isLeftStopped } from "../kinds/release-objects/survey";
 
-/** Starts each stopped workload that Helm has updated, but for which the chart declares no `replicas`. Its other pods may need it. */
+/**
+ * Starts each stopped workload that Helm has updated, but for which the chart declares no
+ * `replicas`. Its other pods may need it.
+ */
 export async function startUndeclared(api: KubernetesApi, newest: StoredRelease): Promise<void> {
   const { name: release, namespace } = newest;
   const resources = new Resources(api);

@@ -12,8 +12,9 @@ interface MountingPod {
 }
 
 /**
- * Lets the deletion of a claim finish, so that it can be created again. Kubernetes keeps it for as long as a pod uses it. Only
- * Croft's provisioner is known to keep the data, so the pods of other claims are left alone.
+ * Lets the deletion of a claim finish, so that it can be created again. Kubernetes keeps it for as
+ * long as a pod uses it. Only Croft's provisioner is known to keep the data, so the pods of other
+ * claims are left alone.
  * @throws Error at the timeout
  */
 export async function finishDeletion(
@@ -32,7 +33,8 @@ export async function finishDeletion(
     );
   if (!(await hasVolume())) return;
   const seconds = await deleteUsers(api, namespace, claim);
-  // The old volume goes first, or the provisioner would mark the folder as unused after the new claim has adopted it.
+  // The old volume goes first, or the provisioner would mark the folder as unused after the new
+  // claim has adopted it.
   session.progress(`waiting for the deleted claim ${claim} to be gone; its data stay`);
   if (!(await pollUntil(session, seconds, async () => !(await hasVolume()))))
     throw new Error(
@@ -40,7 +42,9 @@ export async function finishDeletion(
     );
 }
 
-/** Deletes the pods that keep a deleted claim from going. @returns the seconds that it may take now */
+/**
+ * Deletes the pods that keep a deleted claim from going. @returns the seconds that it may take now
+ */
 export async function deleteUsers(
   api: KubernetesApi,
   namespace: string,

@@ -20,7 +20,8 @@ export class ManifestError extends Error {
 }
 
 /**
- * The objects of a release's rendered manifest, in its order. Hooks and a chart's `crds/` are not in it.
+ * The objects of a release's rendered manifest, in its order. Hooks and a chart's `crds/` are not
+ * in it.
  * @throws ManifestError if it is not YAML
  */
 export function releasedObjects(manifest: string, release: string, namespace: string): Released[] {
@@ -49,13 +50,19 @@ export function singly(object: Fields): Fields[] {
   return items.filter(isMapping).flatMap(singly);
 }
 
-/** Without what only controllers write: an object's status, and the rules that are aggregated into a ClusterRole. */
+/**
+ * Without what only controllers write: an object's status, and the rules that are aggregated into a
+ * ClusterRole.
+ */
 function settled(object: Fields): Fields {
   const gathers = object["kind"] === "ClusterRole" && isMapping(object["aggregationRule"]);
   return withoutNulls(without(object, "status", ...(gathers ? ["rules"] : []))) as Fields;
 }
 
-/** A field without a value counts as not set. Sent as `null`, it would remove what others have set there. */
+/**
+ * A field without a value counts as not set. Sent as `null`, it would remove what others have set
+ * there.
+ */
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutNulls);
   if (!isMapping(value)) return value;
@@ -67,8 +74,8 @@ function withoutNulls(value: unknown): unknown {
 }
 
 /**
- * Adds the labels and annotations that Helm sets on all its objects and that the manifest lacks. Without them, a later
- * installation would not accept a recreated object as its own.
+ * Adds the labels and annotations that Helm sets on all its objects and that the manifest lacks.
+ * Without them, a later installation would not accept a recreated object as its own.
  * @see helm pkg/action/validate.go, setMetadataVisitor
  */
 function marked(object: Fields, release: string, namespace: string): Released {

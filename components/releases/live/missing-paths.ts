@@ -1,4 +1,7 @@
-/** containerd would create a missing `path` as an empty folder, also where a file was meant. One that is only read must exist. */
+/**
+ * containerd would create a missing `path` as an empty folder, also where a file was meant. One
+ * that is only read must exist.
+ */
 import { posix } from "node:path";
 import { suggest } from "#inventory/suggest";
 import type { Reader } from "#provider/kind";

@@ -12,13 +12,18 @@ import type { Named } from "../../data/lifecycle/steps";
 
 /** What Helm has recorded about a release. */
 export interface Records {
-  /** The newest revision, whatever its status; undefined if there is no release, or if it is uninstalled. */
+  /**
+   * The newest revision, whatever its status; undefined if there is no release, or if it is
+   * uninstalled.
+   */
   readonly newest?: StoredRelease | undefined;
   /** The newest revision, if it is unfinished or uninstalled: the objects match no record. */
   readonly pending?: Revision;
   /** The newest revision, if it failed, or if none is deployed: Helm continues from there. */
   readonly failed?: StoredRelease | undefined;
-  /** The newest deployed revision; undefined if there is no release, or if one of the above is set. */
+  /**
+   * The newest deployed revision; undefined if there is no release, or if one of the above is set.
+   */
   readonly deployed?: StoredRelease | undefined;
 }
 
@@ -41,9 +46,10 @@ export async function recordsOf(
 }
 
 /**
- * Ends an unfinished or uninstalled revision. A killed Helm leaves one, as does `--keep-history`, and every later operation
- * refuses: "another operation is in progress", "has no deployed releases". The record has to stay: Pulumi's plugin has read its
- * values as the applied ones, so only a failed revision tells this run, or the next one, that Helm has work left.
+ * Ends an unfinished or uninstalled revision. A killed Helm leaves one, as does `--keep-history`,
+ * and every later operation refuses: "another operation is in progress", "has no deployed
+ * releases". The record has to stay: Pulumi's plugin has read its values as the applied ones, so
+ * only a failed revision tells this run, or the next one, that Helm has work left.
  * @throws SilentApiError, RefusedError
  */
 export async function markFailed(api: KubernetesApi, revision: Revision): Promise<void> {
@@ -51,15 +57,19 @@ export async function markFailed(api: KubernetesApi, revision: Revision): Promis
   if (stored !== undefined) await setStatus(api, revision, stored, "failed");
 }
 
-/** Whether a failed revision had written all its objects, and failed only while Helm waited for them. @see helm pkg/action/{install,upgrade}.go */
+/**
+ * Whether a failed revision had written all its objects, and failed only while Helm waited for
+ * them. @see helm pkg/action/{install,upgrade}.go
+ */
 export const wasApplied = ({ info: { description = "" } }: StoredRelease): boolean =>
   /^(Release|Upgrade) "[^"]*" failed: (post-upgrade hooks|timed out|context deadline|client rate limiter)/.test(
     description,
   );
 
 /**
- * Helm patches from the last deployed revision, so a field that a failed one has added would outlast every later revision, also a
- * rollback. If none is deployed, Helm patches from the failed one.
+ * Helm patches from the last deployed revision, so a field that a failed one has added would
+ * outlast every later revision, also a rollback. If none is deployed, Helm patches from the failed
+ * one.
  */
 export async function supersedeBy(api: KubernetesApi, failed: StoredRelease): Promise<void> {
   for (const revision of await listRevisions(api, failed.namespace, failed.name)) {

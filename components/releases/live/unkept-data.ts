@@ -5,7 +5,8 @@ import { describeRefusal, findUnkept, isPodOf } from "../../kubernetes/live/pods
 import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
 
 /**
- * @param workloads the names of those whose pods would be replaced; undefined for all pods of the namespace
+ * @param workloads the names of those whose pods would be replaced; undefined for all pods of the
+ * namespace
  * @param namespace where the pods are now
  */
 export async function unkeptRefusals(
@@ -27,7 +28,9 @@ export async function unkeptRefusals(
     .map(describeRefusal);
 }
 
-/** The workloads whose pods the repair of these differences replaces; undefined if it may be any. */
+/**
+ * The workloads whose pods the repair of these differences replaces; undefined if it may be any.
+ */
 export function repairedWorkloads(
   differences: ReleaseObjectsInputs["differences"],
 ): string[] | undefined {

@@ -24,7 +24,9 @@ import type { Released } from "../live/manifest";
 import { Readiness } from "./readiness";
 import { advanceRollout, awaitedObjects, type Rollout } from "./rollout";
 
-/** Most rollouts end within this time. Later, pods are read less often, and their logs this often. */
+/**
+ * Most rollouts end within this time. Later, pods are read less often, and their logs this often.
+ */
 const reportSeconds = 5;
 
 /** The releases that this run is waiting for, and that have a container which is starting. */
@@ -59,7 +61,8 @@ interface Observation {
 }
 
 /**
- * Waits for a rollout until it is ready, has certainly failed, or has had its time. The time counts from the last pull.
+ * Waits for a rollout until it is ready, has certainly failed, or has had its time. The time counts
+ * from the last pull.
  * @param objects from `awaitedObjects`
  * @returns its pods @throws NotReadyError, SilentApiError
  */

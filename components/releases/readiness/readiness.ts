@@ -19,7 +19,9 @@ export interface Assessment {
   readonly isStarting: boolean;
 }
 
-/** Assesses the successive states of one rollout. It reads no clock but the one that it is given. */
+/**
+ * Assesses the successive states of one rollout. It reads no clock but the one that it is given.
+ */
 export class Readiness {
   /** When a run of a container, or a finding, was first seen. */
   private readonly seen = new Map<string, number>();

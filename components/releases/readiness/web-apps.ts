@@ -41,8 +41,8 @@ interface Backend {
 export type NewPods = Readonly<Record<string, Backend>>;
 
 /**
- * Asks the backends themselves: the reverse proxy may answer with a login of its own. The pods' own nodes ask, since a network
- * policy drops the requests of others.
+ * Asks the backends themselves: the reverse proxy may answer with a login of its own. The pods' own
+ * nodes ask, since a network policy drops the requests of others.
  * @throws UnreachableError for such a node, which says nothing about the web app
  */
 export function askWebApps(
@@ -86,7 +86,10 @@ async function backendOf(api: KubernetesApi, namespace: string, service: string)
   };
 }
 
-/** An application may convert its data, or reconnect to its database, after its pod has become ready. */
+/**
+ * An application may convert its data, or reconnect to its database, after its pod has become
+ * ready.
+ */
 const answerSeconds = 90;
 
 /** Asks until all web apps answer. @returns their last responses */

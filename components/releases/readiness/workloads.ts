@@ -128,7 +128,9 @@ function ofJob(job: Workload, { pods }: Surroundings): Share {
   return { owned, pods: latest, failure };
 }
 
-/** The pod of a Job is not done while it runs, and the Job's earlier pods stand for its restarts. */
+/**
+ * The pod of a Job is not done while it runs, and the Job's earlier pods stand for its restarts.
+ */
 function asAttempt(pod: Pod, earlier: number): Pod {
   const unfinished = (container: ContainerStatus): ContainerStatus => ({
     ...container,

@@ -32,8 +32,9 @@ export const renderMount = ({ source, ...mount }: Mount) =>
   filled({ name: volumeName(source), ...mount });
 
 /**
- * A `path` has no type: it may be a file, and containerd creates a missing folder only when the container starts. The type of a
- * local volume keeps its pod from starting on a node that does not have the data.
+ * A `path` has no type: it may be a file, and containerd creates a missing folder only when the
+ * container starts. The type of a local volume keeps its pod from starting on a node that does not
+ * have the data.
  */
 function sourceOf(volume: ContainerVolume, container: Container, context: RenderContext): Values {
   if ("local" in volume) {
@@ -78,8 +79,9 @@ export function mountsOf(container: Container, context: RenderContext): Mount[] 
 }
 
 /**
- * A privileged container has its host's devices anyway. A mount adds udev's links, and has the pod wait for an unplugged
- * device. It needs the type, or containerd would create a folder in the place of a missing device.
+ * A privileged container has its host's devices anyway. A mount adds udev's links, and has the pod
+ * wait for an unplugged device. It needs the type, or containerd would create a folder in the place
+ * of a missing device.
  */
 const deviceTypes: readonly (readonly [RegExp, string])[] = [
   [/^\/dev\/(tty\w+|(serial|v4l|input)\/by-\w+\/.+)$/, "CharDevice"],

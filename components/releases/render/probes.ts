@@ -2,10 +2,16 @@ import type { Container } from "../containers/containers";
 import { checkSeconds } from "../schema/probes";
 import { literally, type RenderContext, type Values } from "./values";
 
-/** The largest `failureThreshold`. No limit is right for every migration, and one that is killed may damage the data. */
+/**
+ * The largest `failureThreshold`. No limit is right for every migration, and one that is killed may
+ * damage the data.
+ */
 const neverFails = 2 ** 31 - 1;
 
-/** The probes of a container, by their fields. The kubelet runs the other two only once the startup probe has passed. */
+/**
+ * The probes of a container, by their fields. The kubelet runs the other two only once the startup
+ * probe has passed.
+ */
 export function renderProbes(container: Container, context: RenderContext): Values {
   const { healthcheck, livenessSeconds, sidecar, ports } = container;
   if (healthcheck === "none") return {};
@@ -20,7 +26,8 @@ export function renderProbes(container: Container, context: RenderContext): Valu
     readinessProbe: check ?? (port && { tcpSocket: { port }, periodSeconds: 3, timeoutSeconds: 3 }),
     ...(livenessSeconds && {
       startupProbe: { ...check, failureThreshold: neverFails },
-      // With the timeout as the period, a check that hangs counts as often as one that fails at once. The time starts at the first failure.
+      // With the timeout as the period, a check that hangs counts as often as one that fails at
+      // once. The time starts at the first failure.
       livenessProbe: {
         ...check,
         periodSeconds: checkSeconds,
@@ -38,8 +45,8 @@ function execOf(command: readonly string[]): Values | undefined {
 }
 
 /**
- * What the other containers of a sidecar's pod wait for. It is never a port, since one of them may be serving that. The sidecar
- * is restarted if it has not passed after about five minutes.
+ * What the other containers of a sidecar's pod wait for. It is never a port, since one of them may
+ * be serving that. The sidecar is restarted if it has not passed after about five minutes.
  */
 function sidecarProbe(handler: Values | undefined): Values | undefined {
   return (

@@ -11,13 +11,21 @@ export interface RenderContext {
   readonly shell: string;
   /** Full reference, with its digest unless the site builds it. */
   readonly imageOf: (container: Container) => string;
-  /** The command of its image's HEALTHCHECK; empty if there is none, or the lock file does not say. */
+  /**
+   * The command of its image's HEALTHCHECK; empty if there is none, or the lock file does not say.
+   */
   readonly imageHealthcheckOf: (container: Container) => readonly string[];
-  /** The only architecture that can run a pod of these containers; undefined if all its possible nodes can. */
+  /**
+   * The only architecture that can run a pod of these containers; undefined if all its possible
+   * nodes can.
+   */
   readonly architectureOf: (members: readonly Container[]) => Architecture | undefined;
   /** The registries that the site has a login for. */
   readonly registries: readonly string[];
-  /** Folders of its node that must be mounted before it starts, if /etc/fstab lists their filesystems. */
+  /**
+   * Folders of its node that must be mounted before it starts, if /etc/fstab lists their
+   * filesystems.
+   */
   readonly awaitedBy: (container: Container) => readonly string[];
   /** Its release's namespace. */
   readonly namespaceOf: (container: Container) => string;
@@ -31,7 +39,10 @@ export type Values = Record<string, unknown>;
 /** The kubelet would replace `$(NAME)`, and turn `$$` into `$`. */
 export const literally = (text: string): string => text.replace(/\$(?=[$(])/g, "$$$$");
 
-/** Without what is absent, false or empty. Helm's plugin turns an empty list into null, and a preview reads better. */
+/**
+ * Without what is absent, false or empty. Helm's plugin turns an empty list into null, and a
+ * preview reads better.
+ */
 export function filled(fields: Values): Values {
   const isSet = (value: unknown) =>
     Array.isArray(value) || isMapping(value)

@@ -12,7 +12,10 @@ export interface Build {
   readonly args: Readonly<Record<string, string>>;
   /** The stage to build; "" for the last one. */
   readonly target: string;
-  /** The tag of an earlier build, which runs whatever the context has now. @default absent: the context decides */
+  /**
+   * The tag of an earlier build, which runs whatever the context has now.
+   * @default absent: the context decides
+   */
   readonly pin?: string;
 }
 
@@ -87,7 +90,10 @@ export function buildOf(config: BuildConfig): Build {
   };
 }
 
-/** Reading an inventory opens no context, so the tag is a placeholder until `withBuiltTags` has replaced it. */
+/**
+ * Reading an inventory opens no context, so the tag is a placeholder until `withBuiltTags` has
+ * replaced it.
+ */
 export function builtImage(release: string, container: string, { pin }: Build): ImageReference {
   return { repository: builtRepository(release, container), tag: pin ?? "unknown" };
 }

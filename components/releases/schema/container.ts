@@ -28,7 +28,10 @@ const hostname = text((value) =>
     : `${shown(value)} is not a hostname of up to 64 characters; write one in lower case, like mail or mail.example.org`,
 );
 
-/** Whether a sysctl belongs to a pod's own network or IPC namespace. Any other would change the whole node. */
+/**
+ * Whether a sysctl belongs to a pod's own network or IPC namespace. Any other would change the
+ * whole node.
+ */
 export function isNamespacedSysctl(name: string): boolean {
   return /^(net(\.[\w-]+)+|kernel\.(shm\w+|msg\w+|sem)|fs\.mqueue\.\w+)$/.test(name);
 }
@@ -85,7 +88,10 @@ const device = text((value) =>
     : `${shown(value)} is not the path of one device; write one like /dev/ttyUSB0`,
 );
 
-/** A container's fields. They appear in a release that has only one container, or in each of its `programs`. */
+/**
+ * A container's fields. They appear in a release that has only one container, or in each of its
+ * `programs`.
+ */
 export const containerFields = {
   image: image
     .optional()

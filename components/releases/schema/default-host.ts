@@ -4,7 +4,8 @@ import { podOf } from "../containers/containers";
 import { type ContainerConfig, containerFields } from "./container";
 
 /**
- * An inventory with `volumes.defaultHost` written out as `local` and `host`, so that validation and plans know only those.
+ * An inventory with `volumes.defaultHost` written out as `local` and `host`, so that validation and
+ * plans know only those.
  * @param inventory plain data, which may have faults
  */
 export function withDefaultHost(inventory: unknown): unknown {

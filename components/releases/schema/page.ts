@@ -4,7 +4,9 @@ import { shown } from "#inventory/one-line";
 import { entriesAt, oneOrList } from "#inventory/schema/one-or-list";
 import { dnsLabel, oneOf, port, text } from "#inventory/schema/texts";
 
-/** An ingress route of a release: a label below the site's web domain, and the Service behind it. */
+/**
+ * An ingress route of a release: a label below the site's web domain, and the Service behind it.
+ */
 export interface Page {
   /** Or `apex`. */
   readonly name: string;
@@ -47,7 +49,9 @@ export function isPublicWebApp(
   return (page.from ?? web?.from) === "internet";
 }
 
-/** Whether a value is valid as the `path` of a route. Kubernetes refuses the segments "." and "..". */
+/**
+ * Whether a value is valid as the `path` of a route. Kubernetes refuses the segments "." and "..".
+ */
 export function isRoutePath(value: string): boolean {
   return value === "/" || /^(\/(?!\.\.?(\/|$))[\w.~@+:-]+)+$/.test(value);
 }

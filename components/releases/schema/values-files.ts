@@ -39,7 +39,10 @@ export function withReleaseValues(
   return { source, faults: [...merged.faults, ...faults] };
 }
 
-/** Merges each release's `valuesFiles` into its `values`. A fault in one of these values is then reported at its line in the file. */
+/**
+ * Merges each release's `valuesFiles` into its `values`. A fault in one of these values is then
+ * reported at its line in the file.
+ */
 function withValuesFiles(
   source: Source,
   textAt: (path: string) => string | undefined,

@@ -16,7 +16,10 @@ export function stringsIn(value: unknown): string[] {
   return Array.isArray(value) || isMapping(value) ? Object.values(value).flatMap(stringsIn) : [];
 }
 
-/** The secrets that the strings in plain data refer to, each once and as written: "password", "broker.password". */
+/**
+ * The secrets that the strings in plain data refer to, each once and as written: "password",
+ * "broker.password".
+ */
 export function mentionsIn(value: unknown): string[] {
   const matches = stringsIn(value).flatMap((text) => [...text.matchAll(mention)]);
   return [...new Set(matches.map(([, name]) => name!))];
@@ -27,7 +30,10 @@ export function withSecrets(text: string, secretValues: Readonly<Record<string, 
   return text.replace(mention, (_, name: string) => secretValues[name]!);
 }
 
-/** "wiki.password": a secret's site-wide name, which for a `given` secret is also its key in the stack's configuration. */
+/**
+ * "wiki.password": a secret's site-wide name, which for a `given` secret is also its key in the
+ * stack's configuration.
+ */
 export function fullName(release: string, name: string): string {
   return name.includes(".") ? name : `${release}.${name}`;
 }
@@ -47,8 +53,8 @@ export function secretSettings(
 }
 
 /**
- * 32 hexadecimal digits, which need no quoting in a URL, a shell or SQL. Databases keep the password that they were
- * initialised with, so the rule must never change.
+ * 32 hexadecimal digits, which need no quoting in a URL, a shell or SQL. Databases keep the
+ * password that they were initialised with, so the rule must never change.
  * @param name the full one
  */
 export function generatedSecret(seed: string, name: string): string {

@@ -31,7 +31,10 @@ export function secretValueFaults(
   return [...faults.values()];
 }
 
-/** One for each value that the program passes, and that is no `given` secret of a release. @param values by full name */
+/**
+ * One for each value that the program passes, and that is no `given` secret of a release.
+ * @param values by full name
+ */
 export function programSecretFaults(
   { releases }: Site,
   values: Readonly<Record<string, unknown>>,

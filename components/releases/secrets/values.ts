@@ -31,7 +31,8 @@ export function secretValuesOf(
 }
 
 /**
- * A plan's values with the secrets that they refer to. As little as possible is secret, so that a preview shows the rest.
+ * A plan's values with the secrets that they refer to. As little as possible is secret, so that a
+ * preview shows the rest.
  */
 export function valuesWithSecrets(
   { name, values, secretsOf }: ReleasePlan,
@@ -68,7 +69,10 @@ export function secretsOfRelease(
     .map(([, value]) => value);
 }
 
-/** The values of Croft's own chart for a plan's image pull secret, if it has one. For a site without `secretValueFaults`. */
+/**
+ * The values of Croft's own chart for a plan's image pull secret, if it has one. For a site without
+ * `secretValueFaults`.
+ */
 export function pullSecretValues(
   site: Site,
   { name, secretsOf = name, registries }: ReleasePlan,

@@ -30,11 +30,17 @@ import { conversionsOf, convertStopped, keyOf, requireConvertible } from "./post
 export interface Reconciliation {
   /** Reads its newest revision. */
   read(): Promise<StoredRelease | undefined>;
-  /** Repairs drift, and marks an unfinished revision as failed. @returns its newest revision afterwards */
+  /**
+   * Repairs drift, and marks an unfinished revision as failed.
+   * @returns its newest revision afterwards
+   */
   repair(): Promise<StoredRelease | undefined>;
 }
 
-/** The upgrades that Helm is working on, by release. They keep their Lease until their ReleaseCheck, in this same process. */
+/**
+ * The upgrades that Helm is working on, by release. They keep their Lease until their ReleaseCheck,
+ * in this same process.
+ */
 const underWay = new Map<string, Operation>();
 
 /** The operation that `beginUpgrade` has left open, or else a new one. */
@@ -60,8 +66,8 @@ export function upgradeOperation(
 }
 
 /**
- * Everything before Helm. If the versions change, it pulls the images, notes which web apps answer, and backs the release up, which
- * then stays stopped until Helm starts the new version.
+ * Everything before Helm. If the versions change, it pulls the images, notes which web apps answer,
+ * and backs the release up, which then stays stopped until Helm starts the new version.
  * @throws Error if any of that fails. The old version keeps running then.
  */
 export async function beginUpgrade(
@@ -86,7 +92,9 @@ export async function beginUpgrade(
   else await operation.end("succeeded");
 }
 
-/** @throws Error if the release would start on half of a backup, or on the data of other versions */
+/**
+ * @throws Error if the release would start on half of a backup, or on the data of other versions
+ */
 export function refuseUnfinishedRollback(
   progress: Progress,
   { release, versions, upgrade }: Pick<Declared, "release" | "versions" | "upgrade">,
@@ -175,8 +183,9 @@ async function prepareData(
 }
 
 /**
- * Once Helm has begun a revision with other versions, a hook or an init container may have converted the data. This is recorded,
- * because a later revision may have the former versions again.
+ * Once Helm has begun a revision with other versions, a hook or an init container may have
+ * converted the data. This is recorded, because a later revision may have the former versions
+ * again.
  */
 async function noteAttempt(
   cluster: SshApi,

@@ -20,10 +20,11 @@ export interface Revised {
 }
 
 /**
- * What changes in a release, in the inventory's terms: ["db 11.8 -> 12.1", "db restarts"]. It quotes versions and names, and no
- * other value, since any of them may be a secret.
+ * What changes in a release, in the inventory's terms: ["db 11.8 -> 12.1", "db restarts"]. It
+ * quotes versions and names, and no other value, since any of them may be a secret.
  * @param isStopped whether the whole release is stopped in between
- * @param converted the containers whose data are converted, which implies a stop, and may move their volume
+ * @param converted the containers whose data are converted, which implies a stop, and may move
+ * their volume
  */
 export function describeChanges(
   from: Revised,
@@ -75,7 +76,10 @@ function chartChanges(from: Revised, to: Revised): string[] {
   ];
 }
 
-/** A container that goes, and a new one with an image of the same repository, count as one that is renamed. */
+/**
+ * A container that goes, and a new one with an image of the same repository, count as one that is
+ * renamed.
+ */
 function memberChanges(olds: Values, news: Values): string[] {
   const only = (some: Values, others: Values) =>
     containersIn(some)
@@ -161,7 +165,10 @@ function restarting(olds: Values, news: Values, isStopped: boolean): string[] {
     .map(({ name }) => name);
 }
 
-/** The workloads that lose pods. What a chart's values or a new version of Croft's own chart do to them is not known here. */
+/**
+ * The workloads that lose pods. What a chart's values or a new version of Croft's own chart do to
+ * them is not known here.
+ */
 export function replacedPods(from: Revised, to: Revised): string[] | "all" {
   const [olds, news] = [from.values, to.values];
   const isChart = chartVersionKey in to.versions || chartVersionKey in from.versions;

@@ -40,7 +40,8 @@ export async function finishUpgrade(
     // A rollback removes its record when it has done the rest.
     if (record === undefined || (operation.isInherited && record.restored !== undefined))
       return void (await awaitPods());
-    // Helm sets only what the chart declares. Its CronJobs resume last, since that step waits for pods without naming a crash.
+    // Helm sets only what the chart declares. Its CronJobs resume last, since that step waits for
+    // pods without naming a crash.
     const start = () => operation.step("start", { reasons: ["upgrade", "command"] });
     if (!inputs.isChart) await start();
     const newPods = await awaitPods();

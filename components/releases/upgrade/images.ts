@@ -15,7 +15,10 @@ export interface Upcoming {
   /** Of charts/programs. They say where its pods may run, and have the logins of registries. */
   readonly values: Values;
   readonly versions: Versions;
-  /** The images that it has run before. One node with such an image is enough, so that a rollback does not depend on a registry. */
+  /**
+   * The images that it has run before. One node with such an image is enough, so that a rollback
+   * does not depend on a registry.
+   */
   readonly known: Versions;
   /** @default absent: it is a release from images */
   readonly chart?: Pick<ChartInputs, "pulls" | "logins"> | false;
@@ -43,7 +46,9 @@ export function planPulls({ values, versions, chart }: Upcoming, nodes: readonly
   });
 }
 
-/** containerd ends a pull that makes no progress. @throws Error that names the image and the node */
+/**
+ * containerd ends a pull that makes no progress. @throws Error that names the image and the node
+ */
 export async function pullImages(
   session: Session,
   upcoming: Upcoming,
@@ -73,7 +78,8 @@ export async function pullImages(
     const isEnough = errors.length < hosts.length && Object.values(upcoming.known).includes(image);
     if (errors[0] === undefined || isEnough) continue;
     const text = `${taggedImage(parsed)} cannot be pulled on ${errors[0].message.trim()}`;
-    // A chart's pod may have an image pull secret of its own, or an affinity that keeps it from that node.
+    // A chart's pod may have an image pull secret of its own, or an affinity that keeps it from
+    // that node.
     const mayStart = errors.every(
       ({ message }) =>
         (login === "" && /unauthorized|denied|forbidden|authorization failed/i.test(message)) ||

@@ -10,7 +10,10 @@ export interface WebAppBackend {
   readonly path: string;
   readonly service: string;
   readonly port: number;
-  /** The backend of a chart's own Ingress need not speak plain HTTP. @default absent: it is that of a `page` */
+  /**
+   * The backend of a chart's own Ingress need not speak plain HTTP.
+   * @default absent: it is that of a `page`
+   */
   readonly isOfIngress?: true;
   /** With `healthcheck: none`, its answer fails no run. @default absent: it does */
   readonly isUnchecked?: true;
@@ -44,7 +47,10 @@ export interface UpgradePlan {
   readonly stack: string;
   /** The host that backs the release up first; false if none does. */
   readonly backupHost: HostAccess | false;
-  /** Why that would fail: "nas, which has the backups, is declared offline". @default absent: no reason is known */
+  /**
+   * Why that would fail: "nas, which has the backups, is declared offline".
+   * @default absent: no reason is known
+   */
   readonly backupObstacle?: string;
   /** As in its Release. */
   readonly hasImpliedNamespace?: true;
@@ -68,7 +74,10 @@ export interface UpgradePlan {
   readonly databases?: readonly DatabasePlace[];
   /** They are asked before and after. */
   readonly webApps: readonly WebAppBackend[];
-  /** The control planes. Empty if there is no backup, web app or PostgreSQL, and so nothing to record. */
+  /**
+   * The control planes. Empty if there is no backup, web app or PostgreSQL, and so nothing to
+   * record.
+   */
   readonly members: readonly HostAccess[];
   /** The hosts that ask the web apps. */
   readonly workers: readonly HostAccess[];

@@ -33,7 +33,8 @@ export interface ReleaseInspection extends Inspection {
 }
 
 /**
- * The line that says what a run does to a release, and the warnings of a downgrade and of an upgrade without a backup.
+ * The line that says what a run does to a release, and the warnings of a downgrade and of an
+ * upgrade without a backup.
  * @param from the versions that its data belong to
  */
 export function inspect(
@@ -116,7 +117,10 @@ function unprotected(newest: StoredRelease, { release, upgrade: { paths } }: Dec
   ];
 }
 
-/** "app 3.0.0 -> 2.0.21" for each version that goes down. Tags of different repositories have no order, nor have hashes. */
+/**
+ * "app 3.0.0 -> 2.0.21" for each version that goes down. Tags of different repositories have no
+ * order, nor have hashes.
+ */
 export function describeDowngrades(from: Versions, to: Versions): string[] {
   const changed = differingKeys(from, to);
   return changed.flatMap((key) => {

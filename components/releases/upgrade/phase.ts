@@ -32,7 +32,10 @@ export interface Phase {
   readonly versions: Versions;
 }
 
-/** @param newest Helm's revision, whatever its status; undefined if there is none, or `attempted` is of no interest */
+/**
+ * @param newest Helm's revision, whatever its status; undefined if there is none, or `attempted` is
+ * of no interest
+ */
 export function phaseOf(progress: Progress, newest: StoredRelease | undefined): Phase {
   const { record, isHeld, hasStarted, staysStopped } = progress;
   const ofHelm = newest ? versionsIn(newest) : (record?.from ?? {});

@@ -35,7 +35,8 @@ export function planUpgrade(
   const isExempt = release === undefined || allows(release, "upgrade-without-backup");
   const backupAccess = isListed && !isExempt && backupHost !== undefined && accessOf(backupHost);
   const webApps = release === undefined ? [] : backendsOf(site, release);
-  // Helm does not start what a backup has stopped, unless the chart declares `replicas` or `suspend`.
+  // Helm does not start what a backup has stopped, unless the chart declares `replicas` or
+  // `suspend`.
   const isStoppedChart = isListed && release?.chart !== undefined;
   const hasPostgres = release?.programs?.some(
     ({ image, volumes }) => majorOf(image) && volumes.length > 0,

@@ -19,7 +19,10 @@ import { phaseOf } from "./phase";
 import { emptyPgdataFaults } from "./postgres/pgdata";
 import { databasesIn } from "./postgres/plan";
 
-/** The versions that a release's data belong to. A release that is as Helm has left it needs no further request. */
+/**
+ * The versions that a release's data belong to. A release that is as Helm has left it needs no
+ * further request.
+ */
 export async function versionsFound(
   api: KubernetesApi,
   { newest, deployed }: Records,

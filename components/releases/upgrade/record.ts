@@ -11,8 +11,8 @@ import { heldAnnotation } from "../kinds/release-objects/survey";
 import { type Versions, versionsOf } from "./versions";
 
 /**
- * An upgrade or rollback that has begun, and has not been found to work yet. It is a ConfigMap, since the run that began it may
- * be killed, and a command may continue.
+ * An upgrade or rollback that has begun, and has not been found to work yet. It is a ConfigMap,
+ * since the run that began it may be killed, and a command may continue.
  */
 export interface UpgradeRecord {
   /** The versions that the data belong to, as long as no new workload has started. */
@@ -25,7 +25,10 @@ export interface UpgradeRecord {
   readonly restored?: string;
   /** Helm has begun a revision with other versions. @default absent: no run has seen one */
   readonly attempted?: true;
-  /** The conversions of PostgreSQL that are complete, as long as nothing has run since. @default absent: none */
+  /**
+   * The conversions of PostgreSQL that are complete, as long as nothing has run since.
+   * @default absent: none
+   */
   readonly converted?: string | undefined;
 }
 
@@ -81,7 +84,10 @@ export interface Progress {
   readonly images: string;
   /** Whether Croft has stopped it. */
   readonly isHeld: boolean;
-  /** Whether the workloads have changed since the record was written, so that the data may be converted. */
+  /**
+   * Whether the workloads have changed since the record was written, so that the data may be
+   * converted.
+   */
   readonly hasStarted: boolean;
   /** Whether all of it is stopped, in a way that only a person's next command or run ends. */
   readonly staysStopped: boolean;

@@ -5,8 +5,9 @@ import { fieldsOf } from "../../kubernetes/live/api/fields";
 import type { Values } from "../render/values";
 
 /**
- * What a release runs. A release from images has the image of each container, with its digest. A chart has "chart.version", and
- * those of its values that name an image, such as "values.image.tag". No container has a dot in its name.
+ * What a release runs. A release from images has the image of each container, with its digest. A
+ * chart has "chart.version", and those of its values that name an image, such as
+ * "values.image.tag". No container has a dot in its name.
  */
 export type Versions = Readonly<Record<string, string>>;
 
@@ -21,11 +22,17 @@ export interface ChartMetadata {
   readonly version: string;
 }
 
-/** Charts follow no standard here. These are the names of `helm create`, and of the common library charts. */
+/**
+ * Charts follow no standard here. These are the names of `helm create`, and of the common library
+ * charts.
+ */
 const imageValue =
   /(image|image\.(registry|repository|name|tag|digest|sha|version)|image_?tag|\.images\.\w+\.tag)$/i;
 
-/** The same rule serves a declaration and Helm's record of it, so that both are equal after an upgrade. */
+/**
+ * The same rule serves a declaration and Helm's record of it, so that both are equal after an
+ * upgrade.
+ */
 export function versionsOf({ name, version }: ChartMetadata, values: Values = {}): Versions {
   if (name === ownChartName) return imagesOf(values);
   const images = sortedEntries(leavesOf(values, "values")).filter(
@@ -60,7 +67,10 @@ export function containersIn(values: Values): { name: string; pod: string; field
   );
 }
 
-/** The scalars in plain data, by path. Nulls and empty collections are left out, since Helm's plugin drops some of them. */
+/**
+ * The scalars in plain data, by path. Nulls and empty collections are left out, since Helm's plugin
+ * drops some of them.
+ */
 export function leavesOf(value: unknown, path: string): Record<string, unknown> {
   if (value === null || value === undefined) return {};
   if (!Array.isArray(value) && !isMapping(value)) return { [path]: value };
@@ -78,7 +88,9 @@ export function differingKeys(left: Readonly<Values>, right: Readonly<Values>): 
 export const sameVersions = (left: Versions, right: Versions) =>
   differingKeys(left, right).length === 0;
 
-/** "db 11.8 -> 12.1" for each version that differs. A container that only one side has is left out. */
+/**
+ * "db 11.8 -> 12.1" for each version that differs. A container that only one side has is left out.
+ */
 export function describeVersions(from: Versions, to: Versions): string[] {
   return differingKeys(from, to).flatMap((key) => {
     const [old, next] = [from[key], to[key]];

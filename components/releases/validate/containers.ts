@@ -60,7 +60,10 @@ export function containerFindings(draft: Draft): Finding[] {
   ];
 }
 
-/** A release has one of `chart`, `programs`, `image` and `build`, and only the fields that go with it. */
+/**
+ * A release has one of `chart`, `programs`, `image` and `build`, and only the fields that go with
+ * it.
+ */
 function sourceFindings({ isRefused }: Draft, name: string, release: DraftRelease): Finding[] {
   const at = (field: string) => ["releases", name, field];
   const source = ["chart", "programs", "image", "build"].find(
@@ -99,7 +102,10 @@ function sourceFindings({ isRefused }: Draft, name: string, release: DraftReleas
   ];
 }
 
-/** A container's name is also that of its Service. The chart derives further names from it, with "--". */
+/**
+ * A container's name is also that of its Service. The chart derives further names from it, with
+ * "--".
+ */
 function nameReason(container: DraftContainer, all: readonly DraftContainer[]): string | undefined {
   const { name, namespace, path } = container;
   const general =

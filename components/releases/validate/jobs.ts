@@ -37,8 +37,9 @@ export function jobFindings(
 }
 
 /**
- * A job runs on the node of the running containers whose volumes it shares. It can follow one pod to any node, but several pods,
- * or one with a `host` and its taints, need the same `host`. Local volumes have this rule by themselves.
+ * A job runs on the node of the running containers whose volumes it shares. It can follow one pod
+ * to any node, but several pods, or one with a `host` and its taints, need the same `host`. Local
+ * volumes have this rule by themselves.
  */
 function placementFindings(
   { hosts, isRefused }: Draft,

@@ -2,7 +2,10 @@ import type { Draft } from "#inventory/draft";
 import type { Finding } from "#inventory/fault";
 import { didYouMean } from "#inventory/suggest";
 
-/** Each `after` names other releases, and they form no cycle. A cycle is reported once, at the entry that closes it. */
+/**
+ * Each `after` names other releases, and they form no cycle. A cycle is reported once, at the entry
+ * that closes it.
+ */
 export function orderFindings({ inventory, isRefused }: Draft): Finding[] {
   const releases = Object.entries(inventory.releases ?? {});
   const names = releases.map(([name]) => name);

@@ -27,7 +27,9 @@ export function podMembers(
   return siblings.filter(({ name }) => podOf(name, configs) === podOf(container.name, configs));
 }
 
-/** Faults of the fields that put containers into one pod, and of those that apply to a whole pod. */
+/**
+ * Faults of the fields that put containers into one pod, and of those that apply to a whole pod.
+ */
 export function podFindings(
   draft: Draft,
   container: DraftContainer,

@@ -7,7 +7,10 @@ import { portsOf } from "../containers/containers";
 import { draftPages } from "../schema/page";
 import { type DraftContainer, endsBecause, found } from "./drafts";
 
-/** Faults of `healthcheck` and `liveness`. A container that runs to completion may have neither, which is reported elsewhere. */
+/**
+ * Faults of `healthcheck` and `liveness`. A container that runs to completion may have neither,
+ * which is reported elsewhere.
+ */
 export function probeFindings(draft: Draft, container: DraftContainer): Finding[] {
   const { path, config } = container;
   const { healthcheck = "none", liveness } = config;

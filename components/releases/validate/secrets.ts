@@ -7,10 +7,15 @@ import { suggest } from "#inventory/suggest";
 import { type DraftContainer, found } from "./drafts";
 import { fullName, mentionsIn, pullSecretOf, secretsRelease, stringsIn } from "../secrets/secrets";
 
-/** Helm reserves ten characters of a label for what it appends. @see helm.sh, "The Chart Template Developer's Guide" */
+/**
+ * Helm reserves ten characters of a label for what it appends.
+ * @see helm.sh, "The Chart Template Developer's Guide"
+ */
 export const longestRelease = 53;
 
-/** Start of a private key in text form, of any type. @see RFC 7468; PGP's block has the same form */
+/**
+ * Start of a private key in text form, of any type. @see RFC 7468; PGP's block has the same form
+ */
 export const privateKey = /-----BEGIN [A-Z0-9 ]*PRIVATE KEY/;
 
 /** Faults of the releases' `secrets`, and of the strings that refer to them. */

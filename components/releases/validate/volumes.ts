@@ -113,7 +113,8 @@ function clash(claim: Claim, other: Claim): Finding[] {
   // The same name written twice means one volume. In two namespaces, it would silently become two.
   const meant = claim.named && other.named;
   if (meant && container.release === other.container.release) return disagreements(claim, other);
-  // Such as the default name from before its mount path changed, which containers of the same name have in common.
+  // Such as the default name from before its mount path changed, which containers of the same name
+  // have in common.
   const isOwn = [claim, other].every((claim) => name.startsWith(`${claim.container.name}-`));
   if (meant && !isOwn)
     return found(

@@ -13,7 +13,10 @@ import {
 } from "../../common/health-topic";
 import { servicesTopic } from "./services";
 
-/** The topics that decide whether a site works, lowest layer first, by their names in `status --json`. */
+/**
+ * The topics that decide whether a site works, lowest layer first, by their names in
+ * `status --json`.
+ */
 const healthTopics: Topics = Object.assign(
   { services: servicesTopic },
   ...layers.map(({ health }) => health),
@@ -65,7 +68,10 @@ export function healthQuestions(site: Site, host: Host): Questions {
   );
 }
 
-/** Is the site healthy? One round trip to each host that is declared present. @returns no problem if it is */
+/**
+ * Is the site healthy? One round trip to each host that is declared present.
+ * @returns no problem if it is
+ */
 export async function checkHealth(
   stack: string,
   site: Site,
@@ -88,7 +94,8 @@ export function healthProblems(survey: Survey): HealthProblem[] {
     .flatMap(([topic, { evaluate }]): HealthProblem[] => {
       const { summary, problems } = verdictOf(topic, evaluate, survey);
       if (summary === undefined) {
-        // Without the hosts that serve them, web apps are down, but the rest of the site may be fine.
+        // Without the hosts that serve them, web apps are down, but the rest of the site may be
+        // fine.
         const severity = topic === "pages" ? "degraded" : "blocking";
         return [
           {
@@ -110,7 +117,10 @@ export function healthProblems(survey: Survey): HealthProblem[] {
   ];
 }
 
-/** The text of a lesser problem stays the same, since `patch` compares it with those before a host's turn. */
+/**
+ * The text of a lesser problem stays the same, since `patch` compares it with those before a host's
+ * turn.
+ */
 function textOf({ subject, problem, key, severity, timeouts = [] }: Problem): string {
   if (severity !== "blocking" || timeouts.length === 0) return key ?? `${subject}: ${problem}`;
   return `${subject}: unknown (timed out): ${problem}`;

@@ -9,7 +9,10 @@ import { readClusterOrSilence } from "../../storage/live/read-cluster";
 import { isAmong, quorumsOf } from "./duties";
 import type { Switching } from "../../host/kinds/machine/resource";
 
-/** The hosts that know whether etcd and Ceph can spare others. A list is absent if its cluster is not affected. */
+/**
+ * The hosts that know whether etcd and Ceph can spare others. A list is absent if its cluster is
+ * not affected.
+ */
 export type Peers = Pick<Switching, "controlPlanes" | "storage">;
 
 export function peersOf(site: Site, leaving: readonly Host[]): Peers {
@@ -22,8 +25,9 @@ export function peersOf(site: Site, leaving: readonly Host[]): Peers {
 }
 
 /**
- * May these hosts go down now? This is the question of `state: stopped`, `croft power off` and `croft patch`. It is about
- * redundancy that the site should have; what it never had is in `interruptionsOf`.
+ * May these hosts go down now? This is the question of `state: stopped`, `croft power off` and
+ * `croft patch`. It is about redundancy that the site should have; what it never had is in
+ * `interruptionsOf`.
  *
  * @param leaving names of hosts that would be down at the same time
  * @returns the reasons against it; empty if they may

@@ -53,7 +53,10 @@ export const describePause = (releases: Site["releases"]): string =>
     ? `${listNames(releases)} pauses: its local volume is on this host`
     : `${listNames(releases)} pause: their local volumes are on this host`;
 
-/** What is unavailable while a host is down, even on a healthy site, because no other host does the same job. */
+/**
+ * What is unavailable while a host is down, even on a healthy site, because no other host does the
+ * same job.
+ */
 export function interruptionsOf(site: Site, host: Host): string[] {
   const isOnly = (hosts: readonly Host[]) =>
     isAmong(host, hosts) && hosts.filter(isPresent).length === 1;

@@ -12,7 +12,10 @@ import {
   unknown,
 } from "../../common/health-topic";
 
-/** Exists from the moment at which `croft patch` begins to reboot a host. The reboot removes it, since it empties /run. */
+/**
+ * Exists from the moment at which `croft patch` begins to reboot a host. The reboot removes it,
+ * since it empties /run.
+ */
 export const rebootScript = "/run/croft-restart.sh";
 
 const text = shellScripts(__dirname, "services.sh", {
@@ -49,7 +52,8 @@ export const servicesTopic: Topic = {
           severity: "blocking",
           unlisted: true,
         })),
-        // These are the owner's. Many machines have one that fails at every boot and that nobody misses.
+        // These are the owner's. Many machines have one that fails at every boot and that nobody
+        // misses.
         ...rows(facts["failed"]).map((unit): Problem => ({
           ...stopped(unit),
           severity: "degraded",

@@ -16,11 +16,14 @@ import {
 
 /** A host sends what it has once no question has finished for this much longer than the timeout. */
 const IDLE_MARGIN_SECONDS = 2;
-/** Likewise, for a host that accepts the login and then runs nothing, as with a dead system disk. */
+/**
+ * Likewise, for a host that accepts the login and then runs nothing, as with a dead system disk.
+ */
 const LIMIT_MARGIN_SECONDS = 10;
 
 /**
- * Asks all hosts that are declared present, in parallel, in one round trip each. The provider's probes would wait for minutes.
+ * Asks all hosts that are declared present, in parallel, in one round trip each. The provider's
+ * probes would wait for minutes.
  * @param seconds the timeout, which each script gets as `$seconds`
  * @throws CredentialsError
  */

@@ -5,7 +5,10 @@ import { planFingerprints } from "./fingerprints";
 import { AppliedSite } from "./kinds/applied-site/resource";
 import { releaseOfResource } from "./targets";
 
-/** Declares the AppliedSite after all resources of a site but those of its releases, one of which may fail. */
+/**
+ * Declares the AppliedSite after all resources of a site but those of its releases, one of which
+ * may fail.
+ */
 export class AppliedRecord {
   private readonly shared: pulumi.Resource[] = [];
 
@@ -18,7 +21,10 @@ export class AppliedRecord {
     return undefined;
   };
 
-  /** It does not depend on them, since Pulumi would then refuse each targeted run that deletes one of them. */
+  /**
+   * It does not depend on them, since Pulumi would then refuse each targeted run that deletes one
+   * of them.
+   */
   declare(parent: pulumi.Resource, kubeconfig: pulumi.Output<string> | undefined): void {
     const registered = this.shared.map(({ urn }) => new Promise((resolve) => urn.apply(resolve)));
     const dependsOn = Promise.all(registered).then(() => []);

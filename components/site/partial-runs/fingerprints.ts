@@ -1,4 +1,7 @@
-/** Digests of what the resources that releases share are made from: DNS, the reverse proxy, backups, firewalls and the like. */
+/**
+ * Digests of what the resources that releases share are made from: DNS, the reverse proxy, backups,
+ * firewalls and the like.
+ */
 import { croftVersion } from "#inventory/croft-version";
 import type { Site } from "#inventory/site";
 import { sha256 } from "#provider/text";
@@ -14,7 +17,10 @@ export interface Fingerprints {
   readonly site: string;
 }
 
-/** The fields that only a release's own resources and the data guard read. Any other counts as shared. */
+/**
+ * The fields that only a release's own resources and the data guard read. Any other counts as
+ * shared.
+ */
 const ownFields: readonly (keyof Release)[] = [
   "after",
   "chart",

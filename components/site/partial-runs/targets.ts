@@ -1,4 +1,6 @@
-/** Which resources a run for some releases concerns, as patterns of URNs for Pulumi's `--target`. */
+/**
+ * Which resources a run for some releases concerns, as patterns of URNs for Pulumi's `--target`.
+ */
 import type { Site } from "#inventory/site";
 import { chartClaims } from "../../data/volumes/charts";
 import { localVolumes } from "../../data/volumes/local";
@@ -11,7 +13,10 @@ const prefixes = ["releases", "ports", "policies", "web", "monitoring-pods"];
 /** The resource that records where the volumes of releases are. */
 export const guardTarget = "**:ReleaseData::releases";
 
-/** What provides the volumes. Pulumi would delete an undeclared one only together with all releases, which depend on it. */
+/**
+ * What provides the volumes. Pulumi would delete an undeclared one only together with all releases,
+ * which depend on it.
+ */
 export const volumeTargets = (site: Site) => [
   ...(planLocalVolumes(site) ? ["**:LocalVolumes::volumes"] : []),
   ...(localVolumes(site).some(({ disk }) => disk) ? ["**:DiskLinks::releases"] : []),
@@ -20,7 +25,10 @@ export const volumeTargets = (site: Site) => [
     : []),
 ];
 
-/** What a release needs to start: its images, secrets, network policies and the Services of its ports. */
+/**
+ * What a release needs to start: its images, secrets, network policies and the Services of its
+ * ports.
+ */
 export const releaseTargets = ({ name, programs = [] }: Release): string[] => [
   ...["releases", "ports", "policies"].map((prefix) => `**::${prefix}-${name}`),
   `**::releases-${name}.secrets`,
@@ -48,7 +56,10 @@ export const routerTargets: readonly string[] = [
   "**:ManagedHost$croft:host:Firewall::*",
 ];
 
-/** Whatever has an entry for each release, and the components in which its own resources may be the first. */
+/**
+ * Whatever has an entry for each release, and the components in which its own resources may be the
+ * first.
+ */
 export const sharedTargets: readonly string[] = [
   ...routerTargets,
   "**:AppliedSite::*",

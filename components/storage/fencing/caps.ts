@@ -1,4 +1,6 @@
-/** Fences are networks in the capabilities of the nodes' client, which croft_fencing/caps.py writes. */
+/**
+ * Fences are networks in the capabilities of the nodes' client, which croft_fencing/caps.py writes.
+ */
 import { BlockList, isIPv6 } from "node:net";
 
 type Caps = Readonly<Record<string, string>>;
@@ -29,7 +31,10 @@ export function isBlocked(live: Caps | undefined, address: string): boolean {
   return networks.length > 0 && !allowed.check(address, family);
 }
 
-/** What the control planes need to fence a node. Listing the sessions of a metadata server takes all rights on it. */
+/**
+ * What the control planes need to fence a node. Listing the sessions of a metadata server takes all
+ * rights on it.
+ */
 export function fencingCaps(filesystem: string): Caps {
   const onClient = (command: string) =>
     `allow command '${command}' with entity=client.${filesystem}`;

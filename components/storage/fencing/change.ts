@@ -15,7 +15,10 @@ export interface FenceAccess {
 
 const text = `cd ${fencingFolder} && ${fencingCommand} "$action" "$node" "$address"`;
 
-/** @param action `hold` fences the node, `unblock` lets it mount again, and `admit` lets pods run on it */
+/**
+ * @param action `hold` fences the node, `unblock` lets it mount again, and `admit` lets pods run on
+ * it
+ */
 export async function changeFence(
   session: Session,
   { address, controlPlanes }: FenceAccess,

@@ -15,9 +15,11 @@ export interface FencingArgs {
 }
 
 /**
- * Keeps a node that is given up from writing to the CephFS. The code for that comes with the hosts' own files.
+ * Keeps a node that is given up from writing to the CephFS. The code for that comes with the hosts'
+ * own files.
  *
- * Creates: a FencedNode for each node that is declared offline; with `storage.failover`, its service on each control plane.
+ * Creates: a FencedNode for each node that is declared offline; with `storage.failover`, its
+ * service on each control plane.
  *
  * Delete stops the services, and lifts no fence.
  */

@@ -11,7 +11,9 @@ export function renderKeyring(entity: string, key: string): string {
   return `[${entity}]\n\tkey = ${key}\n`;
 }
 
-/** A keyring with capabilities, as `ceph auth import` takes it. @param entity "client.home", "osd.1" */
+/**
+ * A keyring with capabilities, as `ceph auth import` takes it. @param entity "client.home", "osd.1"
+ */
 export function renderGrant(
   entity: string,
   key: string,
@@ -31,7 +33,10 @@ export function grantCommand(...grant: Parameters<typeof renderGrant>): CephComm
 /** The unit that mounts a CephFS on a managed host. */
 export const mountUnit = (filesystem: string): string => `croft-cephfs-${filesystem}.service`;
 
-/** The files of that mount, by the names of their shell variables. Only control planes have the last one. */
+/**
+ * The files of that mount, by the names of their shell variables. Only control planes have the last
+ * one.
+ */
 export function clientPaths(filesystem: string) {
   const folder = `/etc/croft/ceph/${filesystem}`;
   return {

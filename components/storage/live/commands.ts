@@ -18,7 +18,9 @@ export interface CephCommand {
   readonly input?: string;
   /** Retried for this long, for commands that a starting manager refuses. @default 0 */
   readonly retrySeconds?: number;
-  /** Without this text in the output, a success counts as a failure: Ceph did nothing. @default none */
+  /**
+   * Without this text in the output, a success counts as a failure: Ceph did nothing. @default none
+   */
   readonly doneText?: string;
   /** @default 60 */
   readonly timeoutSeconds?: number;
@@ -26,7 +28,10 @@ export interface CephCommand {
   readonly accept?: readonly number[];
 }
 
-/** Makes the orchestrator rescan its hosts: what it knows about their daemons may be ten minutes old. */
+/**
+ * Makes the orchestrator rescan its hosts: what it knows about their daemons may be ten minutes
+ * old.
+ */
 export const refreshDaemons: CephCommand = {
   to: "mgr",
   command: { prefix: "orch ps", refresh: true },
@@ -34,8 +39,8 @@ export const refreshDaemons: CephCommand = {
 };
 
 /**
- * One command at a time: the orchestrator executes them in one thread, where a second one would spend its own timeout
- * waiting for the first.
+ * One command at a time: the orchestrator executes them in one thread, where a second one would
+ * spend its own timeout waiting for the first.
  */
 let turn: Promise<unknown> = Promise.resolve();
 
@@ -69,7 +74,8 @@ export function ceph(
 }
 
 /**
- * The cluster as it is now, or within a minute: a change that arrives during an election of the monitors waits for its end.
+ * The cluster as it is now, or within a minute: a change that arrives during an election of the
+ * monitors waits for its end.
  * @throws Error with the monitors' last error
  */
 export function answering(session: Session, members: Members): Promise<ClusterView> {
@@ -77,8 +83,8 @@ export function answering(session: Session, members: Members): Promise<ClusterVi
 }
 
 /**
- * The same, once a manager answers for the orchestrator. Without one, its hosts and services are unknown, and would seem to
- * be missing. The next manager may be taking over at this moment.
+ * The same, once a manager answers for the orchestrator. Without one, its hosts and services are
+ * unknown, and would seem to be missing. The next manager may be taking over at this moment.
  */
 export function orchestrated(
   session: Session,
@@ -98,8 +104,10 @@ export function orchestrated(
 /**
  * Polls the cluster until nothing is pending.
  * @param pending what is still missing, as text for the resource's row; undefined if nothing is
- * @param needed daemons without which the wait cannot succeed; called without facts until the monitors have answered
- * @throws Error with what was missing last, and why those daemons do not run; at once if systemd has stopped restarting them
+ * @param needed daemons without which the wait cannot succeed; called without facts until the
+ * monitors have answered
+ * @throws Error with what was missing last, and why those daemons do not run; at once if systemd
+ * has stopped restarting them
  */
 export async function until(
   session: Session,
@@ -114,7 +122,8 @@ export async function until(
   for (;;) {
     session.signal.throwIfAborted();
     try {
-      // Resources that wait at the same time share their reads; a delay of half a second matters to none of them.
+      // Resources that wait at the same time share their reads; a delay of half a second matters to
+      // none of them.
       const seen = await readExistingCluster(session, members, 500);
       facts = seen.facts;
       const now = pending(facts) ?? "";

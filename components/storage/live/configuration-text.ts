@@ -13,7 +13,10 @@ export function configurationEntries(text: string): (readonly [string, string])[
     });
 }
 
-/** Addresses of the monitors that a ceph.conf names. @param entries from {@link configurationEntries} */
+/**
+ * Addresses of the monitors that a ceph.conf names.
+ * @param entries from {@link configurationEntries}
+ */
 export function monitorsIn(entries: ReturnType<typeof configurationEntries>): string[] {
   return entries
     .filter(([name]) => name === "mon_host")

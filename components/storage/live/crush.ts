@@ -8,7 +8,10 @@ export const ROOT = "default";
 export interface RuleFacts {
   readonly id: number;
   readonly name: string;
-  /** Failure domain, e.g. "host": no two copies on one host. "the rule NAME" if the rule has no simple one. */
+  /**
+   * Failure domain, e.g. "host": no two copies on one host. "the rule NAME" if the rule has no
+   * simple one.
+   */
   readonly domain: string;
 }
 
@@ -21,9 +24,10 @@ interface RuleStep {
 }
 
 /**
- * The failure domain of a rule. Only the form of `osd crush rule create-replicated` is understood: take the root, choose
- * as many buckets of a type as there are copies, and one OSD in each. A device class limits which OSDs are chosen, and
- * "set_" steps tune the search. Neither changes the domain, so both are ignored.
+ * The failure domain of a rule. Only the form of `osd crush rule create-replicated` is understood:
+ * take the root, choose as many buckets of a type as there are copies, and one OSD in each. A
+ * device class limits which OSDs are chosen, and "set_" steps tune the search. Neither changes the
+ * domain, so both are ignored.
  * @see docs.ceph.com, "CRUSH Maps", "Rules"
  */
 export function domainOf(name: string, steps: readonly RuleStep[]): string {
@@ -44,8 +48,8 @@ function isOsd(step: RuleStep | undefined): boolean {
 }
 
 /**
- * A rule that keeps copies on different hosts, and the command that creates one if there is none. Ceph's own rule may
- * have been edited in place, and its name cannot be used twice.
+ * A rule that keeps copies on different hosts, and the command that creates one if there is none.
+ * Ceph's own rule may have been edited in place, and its name cannot be used twice.
  */
 export function hostRule(rules: readonly RuleFacts[]): { name: string; make: CephCommand[] } {
   const [first] = rules.filter(({ domain }) => domain === "host").sort((a, b) => a.id - b.id);
@@ -71,7 +75,10 @@ export function above(nodes: readonly TreeNode[], id: number): TreeNode[] {
   return parent === undefined ? [] : [...above(nodes, parent.id), parent];
 }
 
-/** A location in the CRUSH map, in Ceph's notation. Buckets that an owner has put in between (a rack) are left out. */
+/**
+ * A location in the CRUSH map, in Ceph's notation. Buckets that an owner has put in between (a
+ * rack) are left out.
+ */
 export function place(root: string, host: string): string {
   return `root=${root} host=${host}`;
 }
@@ -89,7 +96,10 @@ export function weightBySize(bytes: number): number {
   return Math.round((bytes / tebibyte) * 1e5) / 1e5;
 }
 
-/** "size" if the weight matches the size, else the weight itself; Ceph's own rounding is no difference. */
+/**
+ * "size" if the weight matches the size, else the weight itself; Ceph's own rounding is no
+ * difference.
+ */
 export function describeWeight({
   size,
   crushWeight,

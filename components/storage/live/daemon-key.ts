@@ -7,7 +7,10 @@ import { ceph } from "./commands";
 import type { ClusterFacts } from "./facts";
 import type { Members } from "./read-cluster";
 
-/** Capabilities of a daemon, by its type. Monitors share one key, which they do not list. @see cephadm, its services */
+/**
+ * Capabilities of a daemon, by its type. Monitors share one key, which they do not list.
+ * @see cephadm, its services
+ */
 const CAPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   osd: { mgr: "allow profile osd", mon: "allow profile osd", osd: "allow *" },
   mgr: { mds: "allow *", mon: "profile mgr", osd: "allow *" },
@@ -30,7 +33,8 @@ export function hasKey({ clients }: Pick<ClusterFacts, "clients">, daemon: strin
 }
 
 /**
- * The status of a daemon's key at the monitors. If they do not know it, the daemon keeps running but cannot restart.
+ * The status of a daemon's key at the monitors. If they do not know it, the daemon keeps running
+ * but cannot restart.
  * @param daemon "osd.1", "mgr.node1.abcdef" @returns "as made", or the difference
  */
 export function keyStatus({ clients }: Pick<ClusterFacts, "clients">, daemon: string): string {

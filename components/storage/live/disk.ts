@@ -44,8 +44,8 @@ export function failure({ holds, error }: DiskFacts, path: string): string | und
 }
 
 /**
- * Why a disk must not become an OSD of this cluster; undefined if it may. An OSD that an earlier run began for this
- * cluster is accepted, and continued.
+ * Why a disk must not become an OSD of this cluster; undefined if it may. An OSD that an earlier
+ * run began for this cluster is accepted, and continued.
  */
 export function diskRefusal(disk: DiskFacts, path: string, fsid: string): string | undefined {
   const failed = failure(disk, path);

@@ -4,8 +4,8 @@ import type { ClusterFacts, OsdFacts } from "./facts";
 import type { Members } from "./read-cluster";
 
 /**
- * Why the cluster cannot do without these OSDs: with fewer hosts than copies their data has nowhere to go, and moving it
- * would never end. Undefined if it can.
+ * Why the cluster cannot do without these OSDs: with fewer hosts than copies their data has nowhere
+ * to go, and moving it would never end. Undefined if it can.
  */
 export function drainRefusal(
   facts: ClusterFacts,
@@ -34,8 +34,9 @@ function missingOsds(facts: ClusterFacts, leavers: readonly OsdFacts[]): string 
 }
 
 /**
- * The facts by which to judge a drain. When the set of monitors changes, which the removal of a host does in the same run,
- * cephadm restarts every OSD (seen with 20.2.4). So this waits for those that are needed.
+ * The facts by which to judge a drain. When the set of monitors changes, which the removal of a
+ * host does in the same run, cephadm restarts every OSD (seen with 20.2.4). So this waits for those
+ * that are needed.
  * @throws Error if they do not start within five minutes
  */
 export async function factsForDrain(

@@ -28,7 +28,10 @@ export interface PoolFacts {
   readonly failureDomain: string;
   /** Its limits: "1024 bytes, 10 objects"; "" without any. */
   readonly quota: string;
-  /** What it is marked for, `{ cephfs: { data: "home" } }`: Ceph lets a filesystem's clients use only pools marked for it. */
+  /**
+   * What it is marked for, `{ cephfs: { data: "home" } }`: Ceph lets a filesystem's clients use
+   * only pools marked for it.
+   */
   readonly uses: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** Whether Ceph adapts the number of its placement groups to its data: "on", "warn" or "off". */
   readonly autoscaling: string;
@@ -63,7 +66,9 @@ export interface OrchestratorFacts {
   /** Whether cephadm's module runs. */
   readonly enabled: boolean;
   readonly paused: boolean;
-  /** The user it logs in as on hosts, and whether somebody has given its SSH client a configuration. */
+  /**
+   * The user it logs in as on hosts, and whether somebody has given its SSH client a configuration.
+   */
   readonly user: string;
   readonly ownConfiguration: boolean;
 }
@@ -78,15 +83,24 @@ export interface ClusterFacts {
   readonly muted: readonly string[];
   /** Number of placement groups (parts of the data) that lack copies or are being moved. */
   readonly unclean: number;
-  /** Number of those that serve nothing: they are being created, or have fewer copies than their pool's minimum. */
+  /**
+   * Number of those that serve nothing: they are being created, or have fewer copies than their
+   * pool's minimum.
+   */
   readonly inactive: number;
   /** Number of running daemons by version; a single one unless an upgrade is under way. */
   readonly versions: Readonly<Record<string, number>>;
-  /** The orchestrator's upgrade, if one is under way or paused. It has an error if the orchestrator has paused it. */
+  /**
+   * The orchestrator's upgrade, if one is under way or paused. It has an error if the orchestrator
+   * has paused it.
+   */
   readonly upgrade?: { readonly error: string } | undefined;
   /** Names of the monitors in quorum, sorted. */
   readonly quorum: readonly string[];
-  /** Names of the monitors that are to never lead, sorted. Elections of the classic strategy ignore them. */
+  /**
+   * Names of the monitors that are to never lead, sorted. Elections of the classic strategy ignore
+   * them.
+   */
   readonly election: { readonly classic: boolean; readonly disallowed: readonly string[] };
   /** Managers, active and standby: "node1.abcdef". */
   readonly managers: readonly string[];
@@ -96,12 +110,15 @@ export interface ClusterFacts {
   readonly metrics: string;
   /** MDS daemons, active and standby: "home.node1.abcdef". */
   readonly metadataServers: readonly string[];
-  /** Gateways to the object storage: "objects.node1.abcdef". One that has died is missed after a minute. */
+  /**
+   * Gateways to the object storage: "objects.node1.abcdef". One that has died is missed after a
+   * minute.
+   */
   readonly gateways: readonly string[];
   readonly osds: readonly OsdFacts[];
   /**
-   * Flags of the OSD map, including Ceph's own: "noout", "sortbitwise"; and of single hosts, device classes or OSDs:
-   * "noout node3". Sorted.
+   * Flags of the OSD map, including Ceph's own: "noout", "sortbitwise"; and of single hosts, device
+   * classes or OSDs: "noout node3". Sorted.
    */
   readonly flags: readonly string[];
   /** How much of a disk may be used before Ceph takes no more data, in percent. */
@@ -133,7 +150,10 @@ export interface ClusterFacts {
   /** False if no manager answers for the orchestrator: hosts and services are then unknown. */
   readonly orchestrated: boolean;
   readonly hosts: readonly OrchestratedHost[];
-  /** Daemons that the orchestrator has not reconfigured since the last change of the monitor map: "osd.2". */
+  /**
+   * Daemons that the orchestrator has not reconfigured since the last change of the monitor map:
+   * "osd.2".
+   */
   readonly outdatedDaemons: readonly string[];
   /** Service name to its specification, as `orch ls --export` has it. */
   readonly services: Readonly<Record<string, unknown>>;

@@ -1,19 +1,21 @@
 /**
- * The options of ceph-fuse that Croft turns off, so that a host reads what was written last. docs/ceph.md says what they
- * guarantee, and docs/benchmarks.md what they cost.
+ * The options of ceph-fuse that Croft turns off, so that a host reads what was written last.
+ * docs/ceph.md says what they guarantee, and docs/benchmarks.md what they cost.
  */
 
 /**
- * A write with O_DIRECT, as by MariaDB, bypasses the object cache and leaves the old bytes in it. Other readers on that machine,
- * such as a backup, then get these.
+ * A write with O_DIRECT, as by MariaDB, bypasses the object cache and leaves the old bytes in it.
+ * Other readers on that machine, such as a backup, then get these.
  */
 export const objectCache = "client_oc";
 
 /**
- * With this option, the kernel keeps a file's pages until ceph-fuse invalidates them. After another host's write, it does so only
- * for files in its object cache, and therefore never without that cache. With the option off, the kernel drops the pages whenever
- * the file is opened. ceph-fuse reads the option at every open, so it also takes effect in a running mount.
- * @see `fuse_ll_open` in Ceph's src/client/fuse_ll.cc; `get_caps_used` and `handle_cap_grant` in Client.cc
+ * With this option, the kernel keeps a file's pages until ceph-fuse invalidates them. After another
+ * host's write, it does so only for files in its object cache, and therefore never without that
+ * cache. With the option off, the kernel drops the pages whenever the file is opened. ceph-fuse
+ * reads the option at every open, so it also takes effect in a running mount.
+ * @see `fuse_ll_open` in Ceph's src/client/fuse_ll.cc; `get_caps_used` and `handle_cap_grant` in
+ * Client.cc
  */
 export const invalidateCallback = "fuse_use_invalidate_cb";
 

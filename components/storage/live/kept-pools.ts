@@ -14,7 +14,10 @@ export interface KeptPools {
   readonly settings: Readonly<Record<string, string>>;
 }
 
-/** The same properties of the live pools. @param changedSettings returns the settings of one pool that have drifted */
+/**
+ * The same properties of the live pools.
+ * @param changedSettings returns the settings of one pool that have drifted
+ */
 export function keptPools(
   pools: readonly PoolFacts[],
   changedSettings: (pool: PoolFacts) => readonly ChangedSetting[],
@@ -45,7 +48,10 @@ export function declaredPoolDefaults(pools: KeptPools["pools"]): Omit<KeptPools,
   return { failureDomains: Object.fromEntries(apart), quotas: {}, settings: {} };
 }
 
-/** Sets a pool's number of copies, and removes its quota. @param found absent for one that is about to be created */
+/**
+ * Sets a pool's number of copies, and removes its quota.
+ * @param found absent for one that is about to be created
+ */
 export function copiesCommands(
   pool: string,
   { copies, minimum }: KeptPools["pools"][string],

@@ -30,8 +30,8 @@ export function poolCommands(
   const poolOf = (name: string) => facts.pools.find((pool) => pool.name === name);
   const perPool = Object.entries(pools).flatMap(([pool, wanted]) => {
     const found = poolOf(pool);
-    // Most of them stay almost empty. Ceph would create each with 32 placement groups, and three disks have room for
-    // few pools of that kind; Ceph's own autoscaler adds more as data arrives.
+    // Most of them stay almost empty. Ceph would create each with 32 placement groups, and three
+    // disks have room for few pools of that kind; Ceph's own autoscaler adds more as data arrives.
     const create = {
       prefix: "osd pool create",
       pool,

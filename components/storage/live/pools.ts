@@ -3,7 +3,8 @@ import { hostRule, type RuleFacts } from "./crush";
 import type { PoolFacts } from "./facts";
 
 /**
- * Sets a pool's option. Ceph requires a confirmation for a single copy, which is given here because the site declares it.
+ * Sets a pool's option. Ceph requires a confirmation for a single copy, which is given here because
+ * the site declares it.
  */
 export function setPool(pool: string, option: string, value: string | number): CephCommand {
   const sure = option === "size" && value === 1 ? { yes_i_really_mean_it: true } : {};
@@ -28,10 +29,16 @@ export function spreadOverHosts(
   return [...make, ...pools.map((pool) => setPool(pool, "crush_rule", name))];
 }
 
-/** Flags that keep Ceph from maintaining a pool, or Croft from changing it. `nodelete` protects it, and stays. */
+/**
+ * Flags that keep Ceph from maintaining a pool, or Croft from changing it. `nodelete` protects it,
+ * and stays.
+ */
 const blockingFlags = ["noscrub", "nodeep-scrub", "nopgchange", "nosizechange"];
 
-/** A setting that somebody has changed: "noscrub" or "not marked as data of home", and the commands that revert it. */
+/**
+ * A setting that somebody has changed: "noscrub" or "not marked as data of home", and the commands
+ * that revert it.
+ */
 export interface ChangedSetting {
   readonly description: string;
   readonly revert: readonly CephCommand[];

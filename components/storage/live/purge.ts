@@ -12,8 +12,8 @@ function uncopied({ unclean, health }: ClusterFacts): string | undefined {
 }
 
 /**
- * Purges OSDs that are down and out, but only after Ceph has re-replicated their data: if another disk fails meanwhile, they may
- * still be revived.
+ * Purges OSDs that are down and out, but only after Ceph has re-replicated their data: if another
+ * disk fails meanwhile, they may still be revived.
  * @param host theirs, for the progress text
  * @throws Error if their data has nowhere to go, or the copies are not complete in time
  */
@@ -28,7 +28,8 @@ export async function purgeAfterRecovery(
     const rest = uncopied(now);
     return rest && `re-replicating the data of ${host}: ${rest}`;
   });
-  // Ceph itself refuses while it may need the OSD, and until its statistics are up to date. `yes_i_really_mean_it` would skip that.
+  // Ceph itself refuses while it may need the OSD, and until its statistics are up to date.
+  // `yes_i_really_mean_it` would skip that.
   const purge = (id: number): CephCommand => ({
     to: "mgr",
     command: { prefix: "osd purge", id },

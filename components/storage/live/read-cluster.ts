@@ -8,7 +8,10 @@ import { READ } from "./session";
 /** Hosts that have the administrator's key, in the order they are queried. */
 export type Members = readonly HostAccess[];
 
-/** Why the orchestrator's hosts and services cannot be read, which does not mean that they are missing. */
+/**
+ * Why the orchestrator's hosts and services cannot be read, which does not mean that they are
+ * missing.
+ */
 export const noManager = "no Ceph manager is active, so the orchestrator is down";
 
 /** Facts, and the host that reported them: the next command goes there. */
@@ -18,9 +21,10 @@ export interface ClusterView {
 }
 
 /**
- * How long the cluster's facts are cached. The engine reads resources in the order of their dependencies, so reads
- * of a chain never coincide. Without this, each would cost a session with the monitors, or a full timeout if they do
- * not answer. Any change that this process makes clears it.
+ * How long the cluster's facts are cached. The engine reads resources in the order of their
+ * dependencies, so reads of a chain never coincide. Without this, each would cost a session with
+ * the monitors, or a full timeout if they do not answer. Any change that this process makes clears
+ * it.
  */
 const freshForMilliseconds = 10_000;
 
@@ -38,8 +42,10 @@ export function clearClusterCache(): void {
 }
 
 /**
- * The cluster as seen by the first member that can query it; undefined if every member answers and none has a cluster.
- * @throws SilentError if a member has a cluster whose monitors do not answer; UnreachableError if no member can be reached
+ * The cluster as seen by the first member that can query it; undefined if every member answers and
+ * none has a cluster.
+ * @throws SilentError if a member has a cluster whose monitors do not answer; UnreachableError if
+ * no member can be reached
  * @param freshFor maximum age in milliseconds of a cached result to reuse
  */
 export function readCluster(
@@ -59,7 +65,10 @@ export function readCluster(
   return fresh.result;
 }
 
-/** Like `readCluster`, for callers that can report or do something even if the cluster does not answer. */
+/**
+ * Like `readCluster`, for callers that can report or do something even if the cluster does not
+ * answer.
+ */
 export function readClusterOrSilence(
   ...args: Parameters<typeof readCluster>
 ): Promise<ClusterView | SilentError | undefined> {
@@ -93,7 +102,10 @@ async function queryMembers(reader: Reader, members: Members): Promise<ClusterVi
   return seen;
 }
 
-/** `none` if the host is not in a cluster, or not yet: the key reaches some members seconds after they join. */
+/**
+ * `none` if the host is not in a cluster, or not yet: the key reaches some members seconds after
+ * they join.
+ */
 type QueryResult = ClusterView | { readonly failure: unknown } | { readonly none: true };
 
 async function queryMember(reader: Reader, via: HostAccess): Promise<QueryResult> {

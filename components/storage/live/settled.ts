@@ -1,4 +1,7 @@
-/** What a read returns for a healthy resource. These are also the declared values of the inputs, on every site. */
+/**
+ * What a read returns for a healthy resource. These are also the declared values of the inputs, on
+ * every site.
+ */
 export const settled = {
   cluster: {
     serving: "monitors and managers",

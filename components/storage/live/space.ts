@@ -22,7 +22,10 @@ function crowdedDisks({ osds, usage }: ClusterFacts): string[] {
     .map(({ id, machine, percent }) => `osd.${id} of ${machine} is ${Math.floor(percent)} % full`);
 }
 
-/** What the pools hold, by the names that their owner knows, the largest first; nothing below 1 % of the total. */
+/**
+ * What the pools hold, by the names that their owner knows, the largest first; nothing below 1 % of
+ * the total.
+ */
 function contents({ pools, usage }: ClusterFacts): string[] {
   const sums = new Map<string, number>();
   for (const { name, uses } of pools) {
@@ -53,8 +56,8 @@ function explained(facts: ClusterFacts): string {
 }
 
 /**
- * What its owner can do about a full cluster. Croft does not manage the full ratios, because raising them is how one
- * recovers.
+ * What its owner can do about a full cluster. Croft does not manage the full ratios, because
+ * raising them is how one recovers.
  */
 export function fullAdvice({ facts, via }: ClusterView): string {
   const { fullPercent } = facts;
@@ -78,7 +81,8 @@ export function spaceWarnings(seen: ClusterView): string[] {
 }
 
 /**
- * Whether data cannot be moved for lack of room. While no disk is nearly full, such a report may clear by itself.
+ * Whether data cannot be moved for lack of room. While no disk is nearly full, such a report may
+ * clear by itself.
  * @see docs.ceph.com, "Health checks", PG_BACKFILL_FULL
  */
 function isStuck({ health }: ClusterFacts): boolean {

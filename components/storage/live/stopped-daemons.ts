@@ -59,7 +59,10 @@ export async function stoppedDaemons(
   };
 }
 
-/** Whether the monitor of this host has a corrupt database. It will not recover, but the other monitors have a full copy. */
+/**
+ * Whether the monitor of this host has a corrupt database. It will not recover, but the other
+ * monitors have a full copy.
+ */
 export async function hasDamagedStore(reader: Reader, access: HostAccess): Promise<boolean> {
   return (await readDaemons(reader, access, "mon.*")).some(({ logs }) =>
     logs.includes("Corruption:"),

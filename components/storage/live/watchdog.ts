@@ -5,7 +5,10 @@ import { mountUnit } from "./client-files";
 export const watchdogUnit = "croft-mount-watchdog.service";
 export const watchdogScript = "/usr/local/lib/croft/mount-watchdog.sh";
 
-/** The script and the unit that remount an evicted CephFS client, restart containers with a dead mount, and rejoin after a fence. */
+/**
+ * The script and the unit that remount an evicted CephFS client, restart containers with a dead
+ * mount, and rejoin after a fence.
+ */
 export function renderWatchdog(
   host: string,
   name: string,

@@ -22,9 +22,15 @@ interface Source {
   readonly release: DebianRelease;
   /** Debian's packages beside those of Ceph itself. */
   readonly packages: readonly string[];
-  /** Python modules that the manager needs and this release lacks, with their hashes, for pip. @default none */
+  /**
+   * Python modules that the manager needs and this release lacks, with their hashes, for pip.
+   * @default none
+   */
   readonly modules?: string;
-  /** A script next to this file that every Python interpreter of the manager runs at startup. @default none */
+  /**
+   * A script next to this file that every Python interpreter of the manager runs at startup.
+   * @default none
+   */
   readonly start?: string;
 }
 
@@ -77,15 +83,15 @@ const rootfsArguments = (source: Source): string[] => [
   `--include=${[...packages, ...source.packages].join(",")}`,
   `--aptopt=APT::Install-Recommends "false"`,
   ...["man", "doc", "locale"].map((n) => `--dpkgopt=path-exclude=/usr/share/${n}/*`),
-  // Upstream's image has this folder. cephadm mounts the host's only if a daemon of the cluster has run there before; on
-  // any other host, ceph-osd --mkfs would abort.
+  // Upstream's image has this folder. cephadm mounts the host's only if a daemon of the cluster has
+  // run there before; on any other host, ceph-osd --mkfs would abort.
   '--customize-hook=chroot "$1" install -d -o ceph -g ceph -m 0770 /run/ceph',
   "--skip=cleanup/run",
 ];
 
 /**
- * The modules replace Debian's own in place. Elsewhere in the search path they would not be found first, since the
- * manager orders it differently from Python.
+ * The modules replace Debian's own in place. Elsewhere in the search path they would not be found
+ * first, since the manager orders it differently from Python.
  */
 const moduleTarget = "usr/lib/python3/dist-packages";
 
@@ -116,8 +122,8 @@ export interface CephBuild {
 }
 
 /**
- * A substitute for quay.io/ceph/ceph, built from Debian's packages of the same release series, for workstations that cannot
- * reach that registry. Built once per recipe (about a minute) and cached.
+ * A substitute for quay.io/ceph/ceph, built from Debian's packages of the same release series, for
+ * workstations that cannot reach that registry. Built once per recipe (about a minute) and cached.
  *
  * @throws Error if Debian has another series of Ceph by now, or a tool fails
  */
@@ -180,7 +186,10 @@ export async function cephadmExecutable(version: string, progress: Progress): Pr
   }
 }
 
-/** The shebang may name a Python that the hosts lack. It keeps its length, since the archive after it has offsets. */
+/**
+ * The shebang may name a Python that the hosts lack. It keeps its length, since the archive after
+ * it has offsets.
+ */
 export function forAnyPython(executable: Buffer): Buffer {
   const text = executable
     .toString("latin1")
@@ -203,7 +212,8 @@ function hex(digest: string | undefined): string {
 /**
  * The version of Ceph in an image.
  * @param status text of its /var/lib/dpkg/status
- * @throws Error if it is of another series than the wanted version, for which the recipe was written
+ * @throws Error if it is of another series than the wanted version, for which the recipe was
+ * written
  */
 export function installedCeph(status: string, wanted: string): string {
   const found = /^Package: ceph-common\n(?:.+\n)*?Version: ([0-9.]+)/m.exec(status)?.[1];
@@ -215,8 +225,8 @@ export function installedCeph(status: string, wanted: string): string {
 }
 
 /**
- * Our own Python modules for the manager. pip checks their hashes. Unpacking them is enough, since they work with any
- * Python from 3.6 on.
+ * Our own Python modules for the manager. pip checks their hashes. Unpacking them is enough, since
+ * they work with any Python from 3.6 on.
  */
 async function addModules(modules: string, downloads: string, target: string): Promise<void> {
   await run(

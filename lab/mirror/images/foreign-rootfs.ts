@@ -32,7 +32,8 @@ export const foreignRootfsKey = (architecture: Architecture): string =>
   sha256OfTexts(...unpacking(architecture, ""), ...links, ...excluded);
 
 /**
- * Tar of a Debian root file system with network tools for a foreign architecture, from the cache or built now.
+ * Tar of a Debian root file system with network tools for a foreign architecture, from the cache or
+ * built now.
  * @throws Error with the end of mmdebstrap's output
  */
 export async function ensureForeignRootfs(

@@ -14,7 +14,10 @@ export interface ImageConfig {
   readonly stopSignal?: string;
   readonly volumes?: readonly string[];
   readonly labels?: Readonly<Record<string, string>>;
-  /** Whether it lists how its layers were made. The format does not require that, but Croft 0.2.0's buildah does of a base image. */
+  /**
+   * Whether it lists how its layers were made. The format does not require that, but Croft 0.2.0's
+   * buildah does of a base image.
+   */
   readonly hasHistory?: true;
 }
 
@@ -30,8 +33,9 @@ interface Descriptor {
 const json = { manifest: "application/vnd.oci.image.manifest.v1+json" };
 
 /**
- * Combines plain tar files into an OCI image layout for `crane push`. Layers are not compressed: a lab's registry is on the
- * same machine, and unpacking gzip on every host costs more than it saves. The tar files are moved.
+ * Combines plain tar files into an OCI image layout for `crane push`. Layers are not compressed: a
+ * lab's registry is on the same machine, and unpacking gzip on every host costs more than it saves.
+ * The tar files are moved.
  *
  * @param folder the layout to write; it appears only when it is complete
  * @param layers tar files, lowest first

@@ -6,7 +6,9 @@ import { sha256OfTexts } from "../../toolchain/hash";
 import { debianSources } from "../../twin/debian-sources";
 import { run } from "../../twin/run";
 
-/** The hosts' own release, so that hosts and containers write the same kind of packet filter rules. */
+/**
+ * The hosts' own release, so that hosts and containers write the same kind of packet filter rules.
+ */
 export const release = "bookworm";
 
 /** Tools that kube-proxy and flannel call, and the shell that flannel's init containers need. */
@@ -28,7 +30,8 @@ export function rootfsArguments(tar: string): string[] {
 }
 
 /**
- * Tar of a Debian root file system with network tools, from the cache or built now. Older versions are removed.
+ * Tar of a Debian root file system with network tools, from the cache or built now. Older versions
+ * are removed.
  * @throws Error with the end of mmdebstrap's output
  */
 export async function ensureNetworkRootfs(progress: Progress): Promise<string> {

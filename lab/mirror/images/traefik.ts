@@ -8,7 +8,10 @@ import { searchPath, writeLayout } from "./layout";
 import type { ImageRecipe } from "./recipes";
 import { ensureNetworkRootfs, rootfsArguments } from "./rootfs";
 
-/** conda-forge does not build every patch release, so this may be an earlier one than the image's tag says. */
+/**
+ * conda-forge does not build every patch release, so this may be an earlier one than the image's
+ * tag says.
+ */
 export const traefikPackage: CondaPackage = {
   name: "traefik",
   version: "3.7.1",
@@ -38,7 +41,8 @@ export async function buildTraefikImage(layout: string, progress: Progress): Pro
   rmSync(work, { recursive: true, force: true });
   await unpackCondaPackage(traefikPackage, join(tree, "usr", "local"));
   await stableTar(tree, tar);
-  // The binary needs glibc's dynamic loader. Every node has this layer already, from kube-proxy's image.
+  // The binary needs glibc's dynamic loader. Every node has this layer already, from kube-proxy's
+  // image.
   linkSync(await ensureNetworkRootfs(progress), base);
   await writeLayout(layout, [base, tar], {
     architecture: "amd64",

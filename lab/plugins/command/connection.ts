@@ -15,7 +15,9 @@ export interface Connection {
   readonly dialErrorLimit?: number;
   /** Seconds; 0 for no limit. */
   readonly perDialTimeout?: number;
-  /** "ssh-ed25519 AAAA...", as in authorized_keys. @default any key is accepted, as by the original */
+  /**
+   * "ssh-ed25519 AAAA...", as in authorized_keys. @default any key is accepted, as by the original
+   */
   readonly hostKey?: string;
   /** Jump host. */
   readonly proxy?: Connection;
@@ -28,7 +30,10 @@ export const CONNECTION_DEFAULTS = {
   perDialTimeout: 15,
 };
 
-/** Connects. Like the original, it retries every failure, including wrong credentials and a wrong host key. */
+/**
+ * Connects. Like the original, it retries every failure, including wrong credentials and a wrong
+ * host key.
+ */
 export async function connect(connection: Connection, signal: AbortSignal): Promise<Client> {
   const { dialErrorLimit, proxy } = { ...CONNECTION_DEFAULTS, ...connection };
   const hop = proxy === undefined ? undefined : await connect(proxy, signal);

@@ -17,7 +17,9 @@ interface Asset {
   readonly text?: string;
 }
 
-/** `command:remote:CopyToRemote` for a single file or text. Folders and archives are not supported. */
+/**
+ * `command:remote:CopyToRemote` for a single file or text. Folders and archives are not supported.
+ */
 export const COPY_TO_REMOTE: StandInResource = {
   check({ news }) {
     const failures = faults(news, FIELDS, ["connection", "source", "remotePath"]);

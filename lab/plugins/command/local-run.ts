@@ -22,7 +22,8 @@ export function runLocally(
     });
     const stdout = new Collector((text) => run.line("stdout", text));
     const stderr = new Collector((text) => run.line("stderr", text));
-    // As in the original: the command cannot clean up, and its children live on and are awaited while they hold its pipes.
+    // As in the original: the command cannot clean up, and its children live on and are awaited
+    // while they hold its pipes.
     const end = (): void => void child.kill("SIGKILL");
     run.signal.addEventListener("abort", end, { once: true });
     child.stdout.on("data", (chunk: Buffer) => stdout.add(chunk));

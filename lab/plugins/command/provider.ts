@@ -12,7 +12,10 @@ const RESOURCES: Readonly<Record<string, StandInResource>> = {
   "command:remote:CopyToRemote": COPY_TO_REMOTE,
 };
 
-/** Commands and copies of single files. Asset globs, archives and the deprecated CopyFile are not supported. */
+/**
+ * Commands and copies of single files. Asset globs, archives and the deprecated CopyFile are not
+ * supported.
+ */
 export const COMMAND: StandIn = {
   name: "command",
   version: packageVersion("@pulumi/command"),

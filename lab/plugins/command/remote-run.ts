@@ -2,8 +2,10 @@ import type { Client, ClientChannel } from "ssh2";
 import { Collector, failure, type Output, type Run } from "./run";
 
 /**
- * Runs a command over SSH, in the user's login shell. As in the original, cancelling does not stop it once it has started.
- * @throws Error with the command and its output, or when the server's AcceptEnv does not allow a variable of `environment`
+ * Runs a command over SSH, in the user's login shell. As in the original, cancelling does not stop
+ * it once it has started.
+ * @throws Error with the command and its output, or when the server's AcceptEnv does not allow a
+ * variable of `environment`
  */
 export async function runRemotely(client: Client, run: Run): Promise<Output> {
   const channel = await open(client, run);
@@ -48,8 +50,8 @@ function open(client: Client, run: Run): Promise<ClientChannel> {
 }
 
 /**
- * SSH does not report when a server drops a variable, and the command would run without it. So the script first checks that
- * each variable is set. Only the names are part of the command.
+ * SSH does not report when a server drops a variable, and the command would run without it. So the
+ * script first checks that each variable is set. Only the names are part of the command.
  */
 function guarded({ command, environment }: Run): string {
   const names = Object.keys(environment);

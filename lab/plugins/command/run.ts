@@ -31,7 +31,10 @@ export interface CommandInputs {
   readonly addPreviousOutputInEnv?: boolean;
 }
 
-/** A run of one of a resource's commands. `previous` holds the output of the previous run, if there was one. */
+/**
+ * A run of one of a resource's commands. `previous` holds the output of the previous run, if there
+ * was one.
+ */
 export function runOf(
   call: Pick<OperationCall, "signal" | "progress">,
   command: string,
@@ -82,7 +85,10 @@ export class Collector {
   }
 }
 
-/** Why a run failed. Like the original, it repeats the command and all its output, whatever `logging` says. */
+/**
+ * Why a run failed. Like the original, it repeats the command and all its output, whatever
+ * `logging` says.
+ */
 export function failure({ command }: Run, ending: string, output: Output): Error {
   const printed = [output.stdout, output.stderr].filter((text) => text !== "").join("\n");
   return new Error(`the command ${JSON.stringify(command)} ${ending}:\n${printed}`);

@@ -49,7 +49,10 @@ export class Cluster {
     return this.settings.namespace ?? this.contextNamespace() ?? "default";
   }
 
-  /** Flags that select the cluster for helm. An inline kubeconfig is written to a file that only we can read. */
+  /**
+   * Flags that select the cluster for helm. An inline kubeconfig is written to a file that only we
+   * can read.
+   */
   helmFlags(): string[] {
     const { text, file } = this.kubeconfig();
     if (file === undefined && this.folder === undefined) {

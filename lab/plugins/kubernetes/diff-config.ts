@@ -8,10 +8,12 @@ import { activeCluster } from "#components/kubernetes/live/api/kubeconfig";
 const WHICH_CLUSTER = ["kubeconfig", "context", "cluster"];
 
 /**
- * Whether a changed configuration means another cluster, so that everything in it has to be replaced.
+ * Whether a changed configuration means another cluster, so that everything in it has to be
+ * replaced.
  *
- * An unchanged `clusterIdentifier` means the same cluster, and a changed one another cluster. Without it, the cluster is
- * another one if the active cluster's entry (address, certificate authority) has changed or is not known yet.
+ * An unchanged `clusterIdentifier` means the same cluster, and a changed one another cluster.
+ * Without it, the cluster is another one if the active cluster's entry (address, certificate
+ * authority) has changed or is not known yet.
  */
 export function diffConfig({ olds, news }: DiffConfigCall): DiffAnswer {
   const diffs = detailedDiff(olds, news);
@@ -39,7 +41,10 @@ function meansAnotherCluster(olds: Properties, news: Properties): boolean {
   return before !== undefined && now !== undefined && !sameValue(before, now);
 }
 
-/** undefined if the kubeconfig is not a text with an active cluster, so that nothing can be compared. */
+/**
+ * undefined if the kubeconfig is not a text with an active cluster, so that nothing can be
+ * compared.
+ */
 function activeEntry(config: Properties): unknown {
   const text = config["kubeconfig"];
   if (typeof text !== "string") {

@@ -12,8 +12,8 @@ export interface KubeconfigSource {
 }
 
 /**
- * The provider's `kubeconfig` is a text or the path of a file. Without it, the first file in KUBECONFIG is used, or else
- * the one in the home folder.
+ * The provider's `kubeconfig` is a text or the path of a file. Without it, the first file in
+ * KUBECONFIG is used, or else the one in the home folder.
  * @throws Error if there is none
  */
 export function findKubeconfig(given: string | undefined): KubeconfigSource {
@@ -105,7 +105,8 @@ function fromFile(path: string): KubeconfigSource {
 }
 
 function isFile(path: string): boolean {
-  // A kubeconfig's text is not a path: the system call would fail because of its length or line breaks.
+  // A kubeconfig's text is not a path: the system call would fail because of its length or line
+  // breaks.
   return (
     path.length < 4096 &&
     !path.includes("\n") &&

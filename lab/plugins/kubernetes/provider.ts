@@ -9,8 +9,8 @@ import { settingsFaults, settingsOf } from "./settings";
 import { unreachableResource } from "./unreachable";
 
 /**
- * `kubernetes`: Helm releases and plain objects of every kind. Charts and YAML as components, patches and rendering to a
- * directory are not supported.
+ * `kubernetes`: Helm releases and plain objects of every kind. Charts and YAML as components,
+ * patches and rendering to a directory are not supported.
  */
 export function kubernetesStandIn(): StandIn {
   let configured = new Cluster(settingsOf({}));

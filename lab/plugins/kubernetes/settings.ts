@@ -30,7 +30,9 @@ const SWITCHES = [
   "upsertExistingObjects",
 ] as const;
 
-/** Accepted, but not used here: they silence or tune the original, or only matter to `diffConfig`. */
+/**
+ * Accepted, but not used here: they silence or tune the original, or only matter to `diffConfig`.
+ */
 const QUIET = [
   "clusterIdentifier",
   "suppressDeprecationWarnings",

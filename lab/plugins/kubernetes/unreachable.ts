@@ -3,8 +3,9 @@ import { sealed } from "./release/release-state";
 import type { Settings } from "./settings";
 
 /**
- * A resource of a cluster that did not answer, or refused the credentials, when the plugin was configured. The original does not
- * ask again, so this holds for the whole run, even if the run repairs the cluster.
+ * A resource of a cluster that did not answer, or refused the credentials, when the plugin was
+ * configured. The original does not ask again, so this holds for the whole run, even if the run
+ * repairs the cluster.
  * @see pulumi-kubernetes, provider/pkg/provider/provider.go: `clusterUnreachable`
  */
 export function unreachableResource(

@@ -127,7 +127,10 @@ function extensions(request: CertificateRequest): Extension[] {
   return result;
 }
 
-/** The original cannot distinguish 0 from "not given" (nor can Go's certificate template), so 0 sets no limit here either. */
+/**
+ * The original cannot distinguish 0 from "not given" (nor can Go's certificate template), so 0 sets
+ * no limit here either.
+ */
 function pathLength(inputs: Properties): number | undefined {
   const length = inputs["maxPathLength"];
   return inputs["isCaCertificate"] === true && typeof length === "number" && length > 0

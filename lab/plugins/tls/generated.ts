@@ -21,7 +21,10 @@ export interface Generated {
   };
 }
 
-/** The resource around it. Changes replace it, except in-place inputs; Read returns the state; Delete does nothing. */
+/**
+ * The resource around it. Changes replace it, except in-place inputs; Read returns the state;
+ * Delete does nothing.
+ */
 export function generatedResource(generated: Generated): StandInResource {
   const { rules, defaults, computed, renewal } = generated;
   const filled = (inputs: Properties): Properties => withDefaults(inputs, defaults);

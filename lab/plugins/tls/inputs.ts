@@ -15,7 +15,10 @@ export interface InputRule {
 
 export type InputRules = Readonly<Record<string, InputRule>>;
 
-/** Terraform's write-only arguments, which are of no use in Pulumi; the original warns about them too. */
+/**
+ * Terraform's write-only arguments, which are of no use in Pulumi; the original warns about them
+ * too.
+ */
 const WRITE_ONLY = /PemWo(Version)?$/;
 
 /** All faults in the inputs at once. */

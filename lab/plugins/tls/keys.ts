@@ -72,7 +72,9 @@ export function traditionalPem(key: KeyObject): string {
   return key.export(options as { type: "pkcs8"; format: "pem" }) as string;
 }
 
-/** How a key signs certificates. The hash matches the strength of the key, as in Go's crypto/x509. */
+/**
+ * How a key signs certificates. The hash matches the strength of the key, as in Go's crypto/x509.
+ */
 export interface Signer {
   readonly keys: webcrypto.CryptoKeyPair;
   readonly algorithm: { readonly name: string; readonly hash?: string };
@@ -117,8 +119,8 @@ function importAlgorithm(key: KeyObject): { name: string; hash?: string; namedCu
 }
 
 /**
- * SHA-1 of the public key's bits. For ED25519, the original hashes them as an OCTET STRING including its header, and the
- * identifiers must match those in its certificates.
+ * SHA-1 of the public key's bits. For ED25519, the original hashes them as an OCTET STRING
+ * including its header, and the identifiers must match those in its certificates.
  */
 export function subjectKeyId(spki: Uint8Array, algorithm: "ED25519" | "other"): string {
   const bits = bitString(Buffer.from(spki));
@@ -126,7 +128,10 @@ export function subjectKeyId(spki: Uint8Array, algorithm: "ED25519" | "other"): 
   return createHash("sha1").update(header).update(bits).digest("hex");
 }
 
-/** Content of the BIT STRING at the end of a SubjectPublicKeyInfo: SEQUENCE { SEQUENCE {...}, BIT STRING }. */
+/**
+ * Content of the BIT STRING at the end of a SubjectPublicKeyInfo: SEQUENCE { SEQUENCE {...}, BIT
+ * STRING }.
+ */
 function bitString(spki: Buffer): Buffer {
   const outer = element(spki, 0);
   const algorithm = element(spki, outer.start);

@@ -17,7 +17,10 @@ const RESOURCES: Readonly<Record<string, StandInResource>> = {
   "tls:index/locallySignedCert:LocallySignedCert": generatedResource(LOCALLY_SIGNED_CERT),
 };
 
-/** All resources of @pulumi/tls and getPublicKey. Not getCertificate, OpenSSH keys as input, or write-only keys. */
+/**
+ * All resources of @pulumi/tls and getPublicKey. Not getCertificate, OpenSSH keys as input, or
+ * write-only keys.
+ */
 export const TLS: StandIn = {
   name: "tls",
   version: pluginVersions["tls"]!,

@@ -34,7 +34,10 @@ export function sshKey(key: KeyObject): SshKey | undefined {
 interface SshParts {
   readonly type: string;
   readonly publicFields: readonly Buffer[];
-  /** What follows the type in the private section. It repeats the public fields in a different order. */
+  /**
+   * What follows the type in the private section. It repeats the public fields in a different
+   * order.
+   */
   readonly privateFields: readonly Buffer[];
 }
 
@@ -108,7 +111,10 @@ function field(bytes: Buffer): Buffer {
   return Buffer.concat([length, bytes]);
 }
 
-/** Encodes a positive number in as few bytes as possible, with a leading zero byte if the highest bit is set. */
+/**
+ * Encodes a positive number in as few bytes as possible, with a leading zero byte if the highest
+ * bit is set.
+ */
 function integer(bytes: Buffer): Buffer {
   let start = 0;
   while (start < bytes.length - 1 && bytes[start] === 0) {

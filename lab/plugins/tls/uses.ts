@@ -13,7 +13,10 @@ export const KEY_USES: Readonly<Record<string, keyof typeof KeyUsageFlags>> = {
   decipher_only: "decipherOnly",
 };
 
-/** Values that are purposes of the Extended Key Usage extension (RFC 5280, 4.2.1.12), with their identifiers. */
+/**
+ * Values that are purposes of the Extended Key Usage extension (RFC 5280, 4.2.1.12), with their
+ * identifiers.
+ */
 export const EXTENDED_USES: Readonly<Record<string, string>> = {
   any_extended: "2.5.29.37.0",
   server_auth: "1.3.6.1.5.5.7.3.1",

@@ -9,7 +9,9 @@ export interface Installed {
   readonly lines: readonly string[];
   /** Current mode of a single file, four digits; "0755 of user 2" if root does not own it. */
   readonly mode: string;
-  /** "/usr/bin/x is gone", "/usr/bin/y was changed"; empty if all files are as they were installed. */
+  /**
+   * "/usr/bin/x is gone", "/usr/bin/y was changed"; empty if all files are as they were installed.
+   */
   readonly damage: readonly string[];
 }
 
@@ -19,7 +21,10 @@ export interface InstalledSet {
   readonly downloads: ReadonlyMap<number, Installed>;
 }
 
-/** State of a set, from its record, the stamps of its files, and the hashes of those whose stamp has changed. */
+/**
+ * State of a set, from its record, the stamps of its files, and the hashes of those whose stamp has
+ * changed.
+ */
 export function installedSet(record: string, stamps: string, sums: string): InstalledSet {
   const live = new Map<string, { stamp: string; mode: string }>();
   for (const [, stamp = "", rights = "", path = ""] of fieldsOf(stamps)) {
@@ -39,7 +44,8 @@ export function installedSet(record: string, stamps: string, sums: string): Inst
       if (now.stamp !== stamp && hashes.get(file) !== sum) {
         return [`${file} was changed`];
       }
-      // A single file's mode is an input of its own; files from an archive must keep the archive's modes.
+      // A single file's mode is an input of its own; files from an archive must keep the archive's
+      // modes.
       return now.mode !== mode && file !== path ? [`${file} has mode ${now.mode}`] : [];
     });
     const own = lines.filter(([tag, i]) => i === index && tag !== "V");

@@ -23,7 +23,7 @@ export interface ArtifactInputs {
 }
 
 /**
- * Binaries of one version, downloaded by the host itself and verified before they replace older ones. Read compares the
- * files with the record made when they were installed. Delete removes them.
+ * Binaries of one version, downloaded by the host itself and verified before they replace older
+ * ones. Read compares the files with the record made when they were installed. Delete removes them.
  */
 export class Artifact extends kindResource<ArtifactInputs>("croft:host:Artifact") {}

@@ -12,7 +12,7 @@ export interface AuthorizedKeyInputs {
 }
 
 /**
- * One public key that may log in as root: a line in /root/.ssh/authorized_keys. Other lines are not touched. Delete
- * removes the line.
+ * One public key that may log in as root: a line in /root/.ssh/authorized_keys. Other lines are not
+ * touched. Delete removes the line.
  */
 export class AuthorizedKey extends kindResource<AuthorizedKeyInputs>("croft:host:AuthorizedKey") {}

@@ -11,12 +11,15 @@ export interface FileInputs extends FileSpec {
   /** True: content is compared by hash, and a preview never shows the host's content. */
   readonly sensitive: boolean;
   /**
-   * Shell command that must exit 0 for the new file, at `$candidate`, before it replaces the old one, e.g.
-   * `haproxy -c -f "$candidate"`; "" accepts everything. No component uses one, but the tests need it for a slow or
-   * failing step under the real engine.
+   * Shell command that must exit 0 for the new file, at `$candidate`, before it replaces the old
+   * one, e.g. `haproxy -c -f "$candidate"`; "" accepts everything. No component uses one, but the
+   * tests need it for a slow or failing step under the real engine.
    */
   readonly checker: string;
-  /** True if an update of Croft adds it to existing hosts, and must not fail for one that is offline. @default absent: it fails */
+  /**
+   * True if an update of Croft adds it to existing hosts, and must not fail for one that is
+   * offline. @default absent: it fails
+   */
   readonly deferrable?: true;
 }
 

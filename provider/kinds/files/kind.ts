@@ -62,7 +62,10 @@ export const kind: Kind<FilesInputs> = {
   },
 };
 
-/** One after another: the order of the files may matter, and writing in parallel would not be faster. */
+/**
+ * One after another: the order of the files may matter, and writing in parallel would not be
+ * faster.
+ */
 async function write(
   session: Session,
   { access, files }: FilesInputs,

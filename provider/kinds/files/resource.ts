@@ -7,7 +7,10 @@ export interface FilesInputs {
   readonly access: HostAccess;
   /** Name of the set, unique on its host, whatever it contains: "kubernetes". */
   readonly set: string;
-  /** By absolute path, in the order they are written; missing parent directories are created with 0755 root:root. */
+  /**
+   * By absolute path, in the order they are written; missing parent directories are created with
+   * 0755 root:root.
+   */
   readonly files: Readonly<Record<string, FileSpec>>;
 }
 
@@ -15,8 +18,9 @@ export interface FilesInputs {
 export type FileInput = pulumi.Input<string | (Pick<FileSpec, "content"> & Partial<FileSpec>)>;
 
 /**
- * The files of one layer on one host, none of them secret. Each is written atomically, and only if it differs. Delete
- * removes them. A file that holds a secret or needs a checker is a `File` of its own.
+ * The files of one layer on one host, none of them secret. Each is written atomically, and only if
+ * it differs. Delete removes them. A file that holds a secret or needs a checker is a `File` of its
+ * own.
  */
 export class Files extends KindResource<FilesInputs> {
   static readonly type = "croft:host:Files";

@@ -92,7 +92,9 @@ export const kind: Kind<PackagesInputs> = {
     };
   },
 
-  /** Croft does not remove undeclared packages, since whoever installed them may still need them. */
+  /**
+   * Croft does not remove undeclared packages, since whoever installed them may still need them.
+   */
   async refuse(reader, declared, live) {
     const { access } = declared;
     const wanted = wantedOf(missingFrom(live, declared));
@@ -131,13 +133,19 @@ export const kind: Kind<PackagesInputs> = {
   delete: () => Promise.resolve(),
 };
 
-/** The user that a package creates for its service. A running service survives the user's deletion but cannot start again. */
+/**
+ * The user that a package creates for its service. A running service survives the user's deletion
+ * but cannot start again.
+ */
 const users: Readonly<Record<string, string>> = { chrony: "_chrony", haproxy: "haproxy" };
 
 const usersOf = (names: readonly string[]) =>
   names.flatMap((name) => (users[name] === undefined ? [] : `${name} ${users[name]}`)).join("\n");
 
-/** Prefix of what is shown instead of a package's version when files or the user of the package are missing. */
+/**
+ * Prefix of what is shown instead of a package's version when files or the user of the package are
+ * missing.
+ */
 const without = "[without ";
 
 /** Installed packages and their versions; "" where any version will do. */

@@ -11,7 +11,10 @@ export interface PackagesInputs {
   readonly hold: readonly string[];
 }
 
-/** A named set of Debian packages, without recommended ones. Delete keeps them: other software may need them by now. */
+/**
+ * A named set of Debian packages, without recommended ones. Delete keeps them: other software may
+ * need them by now.
+ */
 export class Packages extends kindResource<PackagesInputs, "hold">("croft:host:Packages", {
   hold: [],
 }) {}

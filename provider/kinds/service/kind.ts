@@ -70,7 +70,8 @@ export const kind: Kind<ServiceInputs> = {
 
   async create(session, inputs) {
     const found = await kind.read(session, inputs);
-    // Done already by a run that was killed before the engine recorded it: a restart would only disrupt the service.
+    // Done already by a run that was killed before the engine recorded it: a restart would only
+    // disrupt the service.
     if (found !== undefined && sameValue(found.inputs, inputs)) {
       return;
     }
@@ -93,7 +94,8 @@ export const kind: Kind<ServiceInputs> = {
 
 /** What an update of these inputs does to a running service. */
 function actionOf(changed: readonly string[]): Action {
-  // `active` is here because systemd reports a stopped or frozen process as active: a start would do nothing.
+  // `active` is here because systemd reports a stopped or frozen process as active: a start would
+  // do nothing.
   const restarting: (keyof ServiceInputs)[] = ["unitText", "dropIns", "restartOn", "active"];
   if (restarting.some((name) => changed.includes(name))) return "restart";
   return changed.includes("reloadOn") ? "reload" : "keep";

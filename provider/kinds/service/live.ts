@@ -6,7 +6,8 @@ import type { ServiceInputs } from "./resource";
 
 /**
  * The service as its host has it; undefined when there is no such unit.
- * @throws UnreachableError if systemd does not answer, since every service would then seem to be stopped
+ * @throws UnreachableError if systemd does not answer, since every service would then seem to be
+ * stopped
  */
 export function liveService(answer: Answer, declared: ServiceInputs): ServiceInputs | undefined {
   const { facts } = answer;
@@ -48,8 +49,8 @@ export function liveService(answer: Answer, declared: ServiceInputs): ServiceInp
 }
 
 /**
- * When the main process started, in seconds since the epoch by the host's current clock, which the times of recently
- * changed files follow too; undefined if it never did.
+ * When the main process started, in seconds since the epoch by the host's current clock, which the
+ * times of recently changed files follow too; undefined if it never did.
  *
  * @param clock "NOW UPTIME", as date(1) and /proc/uptime have them
  */
@@ -61,8 +62,8 @@ function startOf(shown: Record<string, string>, clock: string | undefined): numb
 }
 
 /**
- * Files and binaries that already differed from the record when the process started. It has not read a file that
- * changed later: that is shown by the file's own resource alone.
+ * Files and binaries that already differed from the record when the process started. It has not
+ * read a file that changed later: that is shown by the file's own resource alone.
  */
 function misledBy(
   declared: ServiceInputs,
@@ -93,8 +94,8 @@ function showProperties(text: string): Record<string, string> {
 }
 
 /**
- * A unit that is starting counts as active: there is nothing to do but wait. One that waits for an automatic restart
- * after a failure does not.
+ * A unit that is starting counts as active: there is nothing to do but wait. One that waits for an
+ * automatic restart after a failure does not.
  */
 function isActive(state: string, sub: string): boolean {
   return (
@@ -103,7 +104,10 @@ function isActive(state: string, sub: string): boolean {
   );
 }
 
-/** Units without an [Install] section can be neither enabled nor disabled, so they count as declared. */
+/**
+ * Units without an [Install] section can be neither enabled nor disabled, so they count as
+ * declared.
+ */
 function enablementOf(state: string, { enablement }: ServiceInputs): ServiceInputs["enablement"] {
   if (state.startsWith("masked")) {
     return "masked";

@@ -11,7 +11,10 @@ export interface ServiceRecord {
   readonly definition: string;
 }
 
-/** Added to the live `restartOn` if a service was started with another definition than the files on its host have. */
+/**
+ * Added to the live `restartOn` if a service was started with another definition than the files on
+ * its host have.
+ */
 const STALE = { unit: "not started since its definition changed" };
 
 export function recordOf(inputs: ServiceInputs): ServiceRecord {

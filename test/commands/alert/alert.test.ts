@@ -1,6 +1,7 @@
 /**
- * The test message, from Debian's Alertmanager through the alert proxy to a real SMTP server and to mocks of the other
- * services. Not proved here: Telegram and Discord themselves, and mail on port 465.
+ * The test message, from Debian's Alertmanager through the alert proxy to a real SMTP server and to
+ * mocks of the other services. Not proved here: Telegram and Discord themselves, and mail on port
+ * 465.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -141,7 +142,8 @@ describe.runIf(has("sshd", "alertmanager"))("on a host", () => {
     expect(sorted[1]!.body).not.toHaveProperty("parse_mode");
   });
 
-  // Broken by: a secret URL in Alertmanager's configuration. It would be in the error of each failed request.
+  // Broken by: a secret URL in Alertmanager's configuration. It would be in the error of each
+  // failed request.
   test("each refusal is reported with the receiver's answer, and no log has a secret", async () => {
     const facts = await send({
       webhook: `${services.url}/elsewhere/wrong-secret`,

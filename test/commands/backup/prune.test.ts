@@ -1,4 +1,7 @@
-/** What `backup prune` spares. test/components/data/lifecycle/repository-faults.test.ts runs it with the real Borg. */
+/**
+ * What `backup prune` spares. test/components/data/lifecycle/repository-faults.test.ts runs it with
+ * the real Borg.
+ */
 import { expect, test } from "vitest";
 import { parseBackup } from "#commands/backup/command";
 import { patternsOf, planPrune, type SurveyedRepository } from "#commands/backup/prune-plan";

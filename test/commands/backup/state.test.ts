@@ -1,4 +1,7 @@
-/** Backups of the state, there and back. A folder stands for Borg; test/lab/backups/hosts.test.ts has the real one. */
+/**
+ * Backups of the state, there and back. A folder stands for Borg; test/lab/backups/hosts.test.ts
+ * has the real one.
+ */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

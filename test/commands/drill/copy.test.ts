@@ -1,4 +1,6 @@
-/** What a drill starts. That its firewall works is shown in test/lab/upgrades/application-upgrades. */
+/**
+ * What a drill starts. That its firewall works is shown in test/lab/upgrades/application-upgrades.
+ */
 import { expect, test } from "vitest";
 import { planCopy, refusalOf } from "#commands/drill/plan";
 import { renderCopy } from "#commands/drill/render";

@@ -1,4 +1,7 @@
-/** The decisions of `croft host replace` about Ceph. test/lab/recovery has the storage hosts and the lost Ceph on machines. */
+/**
+ * The decisions of `croft host replace` about Ceph. test/lab/recovery has the storage hosts and the
+ * lost Ceph on machines.
+ */
 import { expect, test } from "vitest";
 import { chooseDisks, type DiskSituation } from "#commands/host/ceph/disks";
 import { lostDataFault, withoutBackup } from "#commands/host/ceph/plan";

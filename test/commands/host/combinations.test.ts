@@ -1,6 +1,7 @@
 /**
- * Crosses the fate of the former machine with the state of its data and with pending edits, on the planning code of `host replace`.
- * The machines are a model, so this proves no script; test/lab/recovery/running-host.test.ts runs some combinations on a real site.
+ * Crosses the fate of the former machine with the state of its data and with pending edits, on the
+ * planning code of `host replace`. The machines are a model, so this proves no script;
+ * test/lab/recovery/running-host.test.ts runs some combinations on a real site.
  */
 import { expect, test } from "vitest";
 import { chooseBackups } from "#commands/host/choose";
@@ -27,7 +28,9 @@ type Edit = (typeof edits)[number];
 
 const states = ["present", "unmounted", "undeclared", "unfinished"] as const;
 
-/** The number of steps that the former machine survives. The hand-over of four folders has eleven. */
+/**
+ * The number of steps that the former machine survives. The hand-over of four folders has eleven.
+ */
 const fates = ["running", "dead", ...Array.from({ length: 11 }, (_, steps) => steps)] as const;
 
 function siteWith(edit: Edit, hasPhotos = true): Site {

@@ -6,7 +6,8 @@ import { hostKey } from "../../inventory/support/base";
 
 /**
  * As `init` writes it.
- * @param more further sections @param to where the backups go @param ofBackups further lines of that section
+ * @param more further sections @param to where the backups go @param ofBackups further lines of
+ * that section
  */
 export function siteOf(names: readonly string[], more = "", to?: string, ofBackups = "") {
   const machines = names.map((text, n) => ({

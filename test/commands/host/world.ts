@@ -7,7 +7,10 @@ import { archivedName, type HostFolder, type HostVolume, sourceOf } from "#comma
 import type { StoredBackup } from "#components/data/recovery/repositories";
 import type { Versions } from "#components/releases/upgrade/versions";
 
-/** `data` says which writes it has: "live" all of them, "early" those before the stop, and "backup" those of last night. */
+/**
+ * `data` says which writes it has: "live" all of them, "early" those before the stop, and "backup"
+ * those of last night.
+ */
 export interface Folder {
   content: Content;
   data?: "live" | "early" | "backup" | "half" | "foreign" | undefined;

@@ -1,4 +1,7 @@
-/** What the import does about an application's new address. That a kept port answers is proved by applications/compose-migration. */
+/**
+ * What the import does about an application's new address. That a kept port answers is proved by
+ * applications/compose-migration.
+ */
 import { describe, expect, test } from "vitest";
 import { alone, imported, plain } from "../../support/compose";
 import { stackDocument } from "../../support/stacks";

@@ -1,5 +1,6 @@
 /**
- * What a Compose file becomes. Every result has passed the inventory's validation. Not proved here: that the containers run.
+ * What a Compose file becomes. Every result has passed the inventory's validation. Not proved here:
+ * that the containers run.
  */
 import { describe, expect, test } from "vitest";
 import { interpolate, parseEnv, unset } from "#commands/import/compose/variables";
@@ -12,7 +13,8 @@ const atAddress = {
   externalTrafficPolicy: "Local",
 };
 
-// Expected values: docs.docker.com/reference/compose-file/interpolation and docs.docker.com/compose/env-file.
+// Expected values: docs.docker.com/reference/compose-file/interpolation and
+// docs.docker.com/compose/env-file.
 test.each([
   ["$A/${A}$$A $5", "a/a$A $5"],
   ["${E:-x}|${E-x}|${N-x}|${N:-${M:-$A}}!", "x||x|a!"],

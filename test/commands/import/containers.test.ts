@@ -1,4 +1,7 @@
-/** The folders, start order and kernel settings of imported containers, and the report's form. Not proved here: that they run. */
+/**
+ * The folders, start order and kernel settings of imported containers, and the report's form. Not
+ * proved here: that they run.
+ */
 import { describe, expect, test } from "vitest";
 import { alone, imported, plain } from "../../support/compose";
 import { stackDocument } from "../../support/stacks";

@@ -1,6 +1,7 @@
 /**
- * Two real SSH servers, each with a /srv of its own, OpenSSH's client and rsync. The cluster is a stand-in, which notes what it
- * is asked; test/lab/applications/compose-migration.test.ts has a real one.
+ * Two real SSH servers, each with a /srv of its own, OpenSSH's client and rsync. The cluster is a
+ * stand-in, which notes what it is asked; test/lab/applications/compose-migration.test.ts has a
+ * real one.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";

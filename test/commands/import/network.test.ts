@@ -1,4 +1,7 @@
-/** How imported containers are reached, and what the report says of it. Not proved here: that the images behave as assumed. */
+/**
+ * How imported containers are reached, and what the report says of it. Not proved here: that the
+ * images behave as assumed.
+ */
 import { describe, expect, test } from "vitest";
 import { alone, imported, plain } from "../../support/compose";
 import { stackDocument } from "../../support/stacks";

@@ -1,4 +1,7 @@
-/** Services that end although no other waits for them. That they run is proved by applications/compose-migration. */
+/**
+ * Services that end although no other waits for them. That they run is proved by
+ * applications/compose-migration.
+ */
 import { expect, test } from "vitest";
 import { imported } from "../../support/compose";
 

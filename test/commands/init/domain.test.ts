@@ -1,4 +1,6 @@
-/** The question of `init` for a domain. test/lab/web/ways-in.test.ts follows it to a certificate. */
+/**
+ * The question of `init` for a domain. test/lab/web/ways-in.test.ts follows it to a certificate.
+ */
 import { expect, test } from "vitest";
 import { type InitArgs, parseInit } from "#commands/init/arguments";
 import { chooseDomain } from "#commands/init/domain";

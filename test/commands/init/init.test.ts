@@ -19,7 +19,10 @@ import { has } from "../../support/prerequisites";
 const root = join(__dirname, "../../..");
 const disk = "/dev/disk/by-id/ata-one";
 
-/** The site that a written inventory describes, with a host key for each machine. @throws InventoryError */
+/**
+ * The site that a written inventory describes, with a host key for each machine.
+ * @throws InventoryError
+ */
 function siteFrom(...texts: string[]): Site {
   const inventory = siteFiles("home", texts.map(parseMachine), "schema.json")["stacks/home.yaml"]!;
   const keys = texts.map((text, i) => [text.split("=")[0], { hostKey: hostKey("ABCDEFGH"[i]!) }]);

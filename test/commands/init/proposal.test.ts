@@ -1,4 +1,6 @@
-/** What `init` proposes and offers, for the hardware of the five example stacks and its neighbours. */
+/**
+ * What `init` proposes and offers, for the hardware of the five example stacks and its neighbours.
+ */
 import { expect, test } from "vitest";
 import { parseInit, parseMachine } from "#commands/init/arguments";
 import { cephCapacity, describeShortage } from "#commands/init/backups";

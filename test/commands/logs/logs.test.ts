@@ -1,4 +1,7 @@
-/** `croft logs` on the kubelet's files. VictoriaLogs and the journal are read in test/lab/operation/logs-and-metrics. */
+/**
+ * `croft logs` on the kubelet's files. VictoriaLogs and the journal are read in
+ * test/lab/operation/logs-and-metrics.
+ */
 import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

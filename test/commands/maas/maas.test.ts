@@ -1,4 +1,7 @@
-/** What the command does to machines of a simulated MaaS, and to an inventory. No real MaaS has been asked. */
+/**
+ * What the command does to machines of a simulated MaaS, and to an inventory. No real MaaS has been
+ * asked.
+ */
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { maasSiteOf, parseMaas } from "#commands/maas/command";
 import { makeHostKey } from "#commands/maas/host-key";
@@ -180,7 +183,8 @@ test("an inventory with an invalid MaaS field is refused", () => {
   );
 });
 
-// Broken by: reading the inventory alone. In the shell of a lab, `reset` would release the machines that the lab copies.
+// Broken by: reading the inventory alone. In the shell of a lab, `reset` would release the machines
+// that the lab copies.
 test("the hosts of a twin are none of MaaS's, unless its overlay names one", () => {
   const hosts = "hosts: { opti1: { address: 10.77.3.4 } }\n";
   const site = (text: string) =>

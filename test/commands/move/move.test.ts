@@ -1,6 +1,6 @@
 /**
- * Two real SSH servers, each with a /srv of its own, and rsync. The cluster and Pulumi are stand-ins;
- * test/lab/storage/local-volumes.test.ts has the real ones.
+ * Two real SSH servers, each with a /srv of its own, and rsync. The cluster and Pulumi are
+ * stand-ins; test/lab/storage/local-volumes.test.ts has the real ones.
  */
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parseMove } from "#commands/move/command";
@@ -23,7 +23,9 @@ test("the command line names no volume", () =>
     "the inventory says what moves, and where to; edit it, and leave out wiki",
   ));
 
-/** "a" and "b" are nodes, "disk" is a second disk of "a", and "shared" is a folder that "a" exports. */
+/**
+ * "a" and "b" are nodes, "disk" is a second disk of "a", and "shared" is a folder that "a" exports.
+ */
 type Where = "a" | "b" | "disk" | "shared";
 
 const folderOf = (where: Where) =>

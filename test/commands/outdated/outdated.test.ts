@@ -1,6 +1,6 @@
 /**
- * Against Debian's docker-registry, and simulations of a Helm repository and GitHub's API. Not proved here: TLS, and the public
- * registries themselves.
+ * Against Debian's docker-registry, and simulations of a Helm repository and GitHub's API. Not
+ * proved here: TLS, and the public registries themselves.
  */
 import { execFile } from "node:child_process";
 import { rmSync } from "node:fs";
@@ -88,7 +88,10 @@ describe.runIf(has("registry"))("with a registry", () => {
     expect(await registries.tags(`${registry.host}/own/tool`)).toEqual(["1.1"]);
   });
 
-  /** Version 2.8 sends all tags at once. This passes everything on to it, and cuts its list into pages of two. */
+  /**
+   * Version 2.8 sends all tags at once. This passes everything on to it, and cuts its list into
+   * pages of two.
+   */
   const pager = (refusedPage?: string) =>
     serve(({ url, headers: { authorization = "" } }, response) => {
       const { pathname, searchParams } = new URL(url!, "http://pager.invalid");

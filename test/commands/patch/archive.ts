@@ -1,6 +1,7 @@
 /**
- * Shell text that fills the current folder with two suites of packages, and a `sources.list` for them. The versions to begin
- * with are in `old/`. Each package has the configuration file /etc/NAME.conf, which differs between versions.
+ * Shell text that fills the current folder with two suites of packages, and a `sources.list` for
+ * them. The versions to begin with are in `old/`. Each package has the configuration file
+ * /etc/NAME.conf, which differs between versions.
  */
 export const MAKE_ARCHIVE = String.raw`
 package() {

@@ -1,4 +1,7 @@
-/** Over a real SSH server with a /run of its own. The lock of a killed run needs systemd, and the lab. */
+/**
+ * Over a real SSH server with a /run of its own. The lock of a killed run needs systemd, and the
+ * lab.
+ */
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

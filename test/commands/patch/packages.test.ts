@@ -1,4 +1,7 @@
-/** The real apt and dpkg, on a folder in place of a host. That an installation outlives its run needs systemd, and the lab. */
+/**
+ * The real apt and dpkg, on a folder in place of a host. That an installation outlives its run
+ * needs systemd, and the lab.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

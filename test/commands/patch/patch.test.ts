@@ -1,4 +1,7 @@
-/** Order and messages of a run, with steps that only take notes. What hosts make of the steps is shown in test/lab/operation/patch. */
+/**
+ * Order and messages of a run, with steps that only take notes. What hosts make of the steps is
+ * shown in test/lab/operation/patch.
+ */
 import { expect, test } from "vitest";
 import { parsePatch } from "#commands/patch/command";
 import { patch } from "#commands/patch/patch";

@@ -1,4 +1,7 @@
-/** test/lab/web/access.test.ts runs the command on a real stack, and uses its WireGuard configuration. */
+/**
+ * test/lab/web/access.test.ts runs the command on a real stack, and uses its WireGuard
+ * configuration.
+ */
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * The dialogue, and what happens to machines that are played here: they shut down when they are told to, and start when
- * their power comes back. No real machine has been switched off.
+ * The dialogue, and what happens to machines that are played here: they shut down when they are
+ * told to, and start when their power comes back. No real machine has been switched off.
  */
 import { expect, test } from "vitest";
 import { parsePower } from "#commands/power/command";

@@ -1,4 +1,7 @@
-/** A project goes into a real Borg repository, and comes back over SSH as from an external server. test/lab/recovery/recovery.test.ts has the hosts. */
+/**
+ * A project goes into a real Borg repository, and comes back over SSH as from an external server.
+ * test/lab/recovery/recovery.test.ts has the hosts.
+ */
 import { execFileSync } from "node:child_process";
 import {
   chmodSync,
@@ -87,7 +90,9 @@ async function setUp() {
   };
   const say = () => undefined;
 
-  /** @param day of December, on which the state was saved @param created the day of its first run */
+  /**
+   * @param day of December, on which the state was saved @param created the day of its first run
+   */
   async function save(day: number, outcome?: Outcome, { passphrase = "staple", created = 1 } = {}) {
     const stack = {
       name: "home",

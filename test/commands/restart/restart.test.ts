@@ -1,4 +1,7 @@
-/** The command with canned answers. test/components/data/lifecycle/python/test_restart.py has the other end. */
+/**
+ * The command with canned answers. test/components/data/lifecycle/python/test_restart.py has the
+ * other end.
+ */
 import { expect, test } from "vitest";
 import { restart } from "#commands/restart/command";
 import type { Session } from "#provider/kind";

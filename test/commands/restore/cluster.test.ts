@@ -1,6 +1,7 @@
 /**
- * The order of the steps, with stand-ins for the binaries. What etcd itself makes of such a snapshot was tried by hand: one
- * of three members, saved while it was written to, starts alone with all its keys.
+ * The order of the steps, with stand-ins for the binaries. What etcd itself makes of such a
+ * snapshot was tried by hand: one of three members, saved while it was written to, starts alone
+ * with all its keys.
  */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * The restore of local volumes, with two real SSH servers, Borg and rsync. The cluster is a stand-in;
- * test/lab/storage/local-volumes.test.ts has a real one.
+ * The restore of local volumes, with two real SSH servers, Borg and rsync. The cluster is a
+ * stand-in; test/lab/storage/local-volumes.test.ts has a real one.
  */
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { restoreRelease } from "#commands/restore/release";
@@ -30,7 +30,10 @@ describe.runIf(has("sshd") && has("borg") && has("rsync"))("a backup", { timeout
   const sh = async (name: Name, text: string) =>
     (await real.run(accessOf(hostOf(name)), { text: `set -e; ${text}` })).stdout;
 
-  /** @param current the node of the release's pod @param lost a control plane that is declared offline */
+  /**
+   * @param current the node of the release's pod
+   * @param lost a control plane that is declared offline
+   */
   function restore(to: Name, current: string, lost?: string): Promise<boolean> {
     said = [];
     const volumes = { "/data": { size: "1Gi", local: true } };

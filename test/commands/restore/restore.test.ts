@@ -1,4 +1,7 @@
-/** The dialogue, and what is compared. That Borg restores the files is shown in test/lab/backups/hosts.test.ts. */
+/**
+ * The dialogue, and what is compared. That Borg restores the files is shown in
+ * test/lab/backups/hosts.test.ts.
+ */
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

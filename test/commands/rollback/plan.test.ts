@@ -1,4 +1,7 @@
-/** Which versions a rollback writes. The whole command is shown in test/lab/upgrades/application-upgrades. */
+/**
+ * Which versions a rollback writes. The whole command is shown in
+ * test/lab/upgrades/application-upgrades.
+ */
 import { expect, test } from "vitest";
 import { parseRollback } from "#commands/rollback/command";
 import { planImage, planVersions } from "#commands/rollback/plan";

@@ -1,4 +1,7 @@
-/** What the status says about applications' data. That hosts answer like this is shown in test/lab/storage/data-guards and its neighbours. */
+/**
+ * What the status says about applications' data. That hosts answer like this is shown in
+ * test/lab/storage/data-guards and its neighbours.
+ */
 import { describe, expect, test } from "vitest";
 import { renderReport } from "#commands/status/render";
 import { siteOf, stackDocument } from "../../support/stacks";

@@ -1,4 +1,7 @@
-/** Each hazard, and the healthy hosts that look most like it. Not proved here: what a boot does with them. */
+/**
+ * Each hazard, and the healthy hosts that look most like it. Not proved here: what a boot does with
+ * them.
+ */
 import { spawnSync } from "node:child_process";
 import { describe, expect, test } from "vitest";
 import { findHazards, hazardsProbe } from "#commands/status/hazards/hazards";

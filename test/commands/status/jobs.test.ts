@@ -1,4 +1,7 @@
-/** What `status` says about scheduled jobs. That a cluster answers like this is shown in test/lab/applications/library-and-jobs.test.ts. */
+/**
+ * What `status` says about scheduled jobs. That a cluster answers like this is shown in
+ * test/lab/applications/library-and-jobs.test.ts.
+ */
 import { expect, test } from "vitest";
 import { jobsTopic } from "#components/releases/health/jobs";
 import { siteOf, stackDocument } from "../../support/stacks";

@@ -1,4 +1,6 @@
-/** Pods that are missing or were evicted. Not proved here: that a real cluster lists them like this. */
+/**
+ * Pods that are missing or were evicted. Not proved here: that a real cluster lists them like this.
+ */
 import { expect, test } from "vitest";
 import { leaseLabel } from "#components/data/lifecycle/lease";
 import { siteOf, stackDocument } from "../../support/stacks";

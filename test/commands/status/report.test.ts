@@ -1,4 +1,7 @@
-/** From the hosts' answers to the screen. Not proved here: that hosts answer like this; see survey.test.ts and the lab. */
+/**
+ * From the hosts' answers to the screen. Not proved here: that hosts answer like this; see
+ * survey.test.ts and the lab.
+ */
 import { expect, test } from "vitest";
 import { parseStatus, showStatus } from "#commands/status/command";
 import { renderReport } from "#commands/status/render";

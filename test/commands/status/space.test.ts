@@ -1,4 +1,7 @@
-/** What the status says about the modes and sizes of volumes. test/components/data/volumes/sizes.test.ts runs the hosts' side. */
+/**
+ * What the status says about the modes and sizes of volumes.
+ * test/components/data/volumes/sizes.test.ts runs the hosts' side.
+ */
 import { expect, test } from "vitest";
 import { uncoveredWarnings } from "#components/data/recovery/coverage";
 import { siteOf } from "../../support/stacks";

@@ -1,4 +1,7 @@
-/** The real scripts through a real sshd on the loopback interface. Not proved here: a cluster, Ceph, and a real disk's SMART. */
+/**
+ * The real scripts through a real sshd on the loopback interface. Not proved here: a cluster, Ceph,
+ * and a real disk's SMART.
+ */
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { createSecureServer, type Http2ServerResponse } from "node:http2";
@@ -120,7 +123,8 @@ describe.runIf(has("sshd"))("a survey", { timeout: 60_000 }, () => {
 
   const apps = (count: number) => Array.from({ length: count }, (_, n) => `app${n}`);
 
-  // Broken by: a batch that waits for a request that hangs, so that the apps after it never get their turn.
+  // Broken by: a batch that waits for a request that hangs, so that the apps after it never get
+  // their turn.
   test("web apps that hang are down, and do not hide the others", async () => {
     const survey = await requested(apps(24), (name, to) => {
       if (Number(name.slice(3)) >= 8) to.end("hello");

@@ -1,4 +1,7 @@
-/** The variables' names are from NUT's docs/nut-names.txt. test/lab/operation/ups has the answers of a real upsc. */
+/**
+ * The variables' names are from NUT's docs/nut-names.txt. test/lab/operation/ups has the answers of
+ * a real upsc.
+ */
 import { expect, test } from "vitest";
 import { siteOf, stackDocument } from "../../support/stacks";
 import { answer, type Answers, report } from "./answers";

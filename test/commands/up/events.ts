@@ -9,7 +9,10 @@ import type { Recording } from "../../support/record";
 
 const siteType = "croft:index:Datacentre";
 
-/** @param types those of the components between the site and the resource, and its own, joined by `$` */
+/**
+ * @param types those of the components between the site and the resource, and its own, joined by
+ * `$`
+ */
 export function step(types: string, name: string, live?: Properties, declared?: Properties) {
   const differences = live && declared && detailedDiff(live, declared);
   const edit = differences?.size === 0 ? "same" : "update";

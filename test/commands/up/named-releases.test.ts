@@ -1,4 +1,7 @@
-/** The targets of `up RELEASE`, against the resources that the program declares before and after an edit. */
+/**
+ * The targets of `up RELEASE`, against the resources that the program declares before and after an
+ * edit.
+ */
 import { expect, test } from "vitest";
 import { planPartialRun, prerequisiteAdvice } from "#commands/up/named-releases";
 import { planFingerprints } from "#components/site/partial-runs/fingerprints";
@@ -95,7 +98,8 @@ const ownEdits = {
   after: ["git"],
 };
 
-// Broken by: a shared resource that reads a field which the fingerprints leave out, or that the targets lack.
+// Broken by: a shared resource that reads a field which the fingerprints leave out, or that the
+// targets lack.
 test.each<[string, object, object, boolean]>([
   ["a new release", { git }, { git, wiki: everything }, false],
   ["the first release", {}, { wiki: { ...everything, networkPolicy: {} } }, false],

@@ -30,7 +30,10 @@ import { stackDocument } from "../../support/stacks";
 
 needs("engine");
 
-/** A project with the stack `home`, which no backend has yet. @param typed the answers to hidden questions */
+/**
+ * A project with the stack `home`, which no backend has yet.
+ * @param typed the answers to hidden questions
+ */
 function newProject(...typed: string[]) {
   const project = mkdtempSync(join(tmpdir(), "croft-up-"));
   onTestFinished(() => rmSync(project, { recursive: true }));
@@ -109,7 +112,8 @@ test("a stack that has existed is not created again, and a backend of the user's
   await expect(ensureStack("home", loggedIn)).rejects.toThrow("restore state");
 });
 
-// Broken by: generating whatever is missing. Nobody could open the existing repositories or databases with a new one.
+// Broken by: generating whatever is missing. Nobody could open the existing repositories or
+// databases with a new one.
 test.each([
   ["backupPassphrase", "croft:backups:HostBackup", {}],
   ["secretSeed", "pulumi:providers:croft", { secretSeed: "encrypted" }],

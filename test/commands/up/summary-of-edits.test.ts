@@ -1,4 +1,7 @@
-/** What the summary says about edits of an inventory, from the resources that the program declares before and after. */
+/**
+ * What the summary says about edits of an inventory, from the resources that the program declares
+ * before and after.
+ */
 import { expect, test } from "vitest";
 import { documentOf, recordingOf } from "../../support/stacks";
 import { eventsBetween, summary } from "./events";

@@ -1,4 +1,7 @@
-/** Against Debian's docker-registry and a simulated Helm repository. No site runs the result; `croft check` accepts it. */
+/**
+ * Against Debian's docker-registry and a simulated Helm repository. No site runs the result;
+ * `croft check` accepts it.
+ */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -84,7 +87,10 @@ describe.runIf(has("registry"))("with a registry", () => {
     expect(project.releases).toBe(wiki("7.1.0", "17.7"));
   });
 
-  /** A project that runs the first of these tags. @param tags each with the day of its build after a space, if it has one */
+  /**
+   * A project that runs the first of these tags.
+   * @param tags each with the day of its build after a space, if it has one
+   */
   async function projectWith(name: string, ...tags: string[]) {
     const parsed = tags.map((text) => text.split(" "));
     for (const [tag, day] of parsed)

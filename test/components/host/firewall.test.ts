@@ -1,5 +1,6 @@
 /**
- * What a host that faces the internet accepts. That nft loads these rules, and that they hold, is tested on machines.
+ * What a host that faces the internet accepts. That nft loads these rules, and that they hold, is
+ * tested on machines.
  */
 import { expect, test } from "vitest";
 import { renderFirewall } from "#components/host/firewall";
@@ -116,8 +117,8 @@ test.each<[string, Partial<Host>, string]>([
   expect(apiWorkstationUrl(twoBalancers(first))).toBe(`https://${expectedHost}:6443`),
 );
 
-// Broken by: a mesh address, which only members of the mesh can reach, or an address without a name from the
-// certificate.
+// Broken by: a mesh address, which only members of the mesh can reach, or an address without a name
+// from the certificate.
 test.each<[string, Partial<Host>]>([
   ["is offline", { state: "offline" }],
   ["faces the internet too", { facing: "internet" }],
@@ -130,7 +131,8 @@ test.each<[string, Partial<Host>]>([
     }),
 );
 
-// Broken by: an address that the workstation cannot connect to, because SSH itself needs a jump host there.
+// Broken by: an address that the workstation cannot connect to, because SSH itself needs a jump
+// host there.
 test.each<[string, Partial<Host>, Partial<Host>, string]>([
   ["both control planes are behind a jump host", { jump: gate }, { jump: gate }, "10.9.8.11"],
   ["one control plane is behind a jump host", { jump: gate }, {}, "192.0.2.22"],

@@ -57,11 +57,13 @@ test("podman's own CNI configuration is excluded on storage hosts, and only ther
   expect(files("worker")[exclusion]).toBeUndefined();
 });
 
-// Broken by: a syntax error, which makes needrestart exit; or a pattern that the name of a unit does not match.
+// Broken by: a syntax error, which makes needrestart exit; or a pattern that the name of a unit
+// does not match.
 test("needrestart leaves Croft's own work alone, the mesh, haproxy and Ceph's daemons", () => {
   const { files } = planHost(layers, site, host("h", 1, ["load-balancer", "storage"]));
   const settings = Object.entries(files).filter(([path]) => path.startsWith("/etc/needrestart/"));
-  // As needrestart 3.6 does it: the first pattern in order decides, and without any the unit is restarted.
+  // As needrestart 3.6 does it: the first pattern in order decides, and without any the unit is
+  // restarted.
   const perl = `our %nrconf = (override_rc => { qr(^dbus) => 0 }); for (@ARGV) { eval $_; die $@ if $@; }
     for my $unit ("croft-3fa9-12.service", "ceph-3fa9\\@osd.1.service", "haproxy.service", "wg-quick\\@wg0.service",
       "wg-quick\\@own.service", "ssh.service") {
@@ -85,7 +87,8 @@ test.each([
 test("/etc/hosts of node1", () =>
   expect(renderHosts(planHost(layers, site, node1!).names)).toBe(golden("host/node1.hosts")));
 
-// Broken by: forwarding on cluster nodes only, so that any other relay drops the packets; or preparing only one host.
+// Broken by: forwarding on cluster nodes only, so that any other relay drops the packets; or
+// preparing only one host.
 test("every host that could be the mesh's relay forwards the mesh's IP version, and no other host does", () => {
   const [, gate2, , node2] = site.hosts;
   const hidden: Host = { ...host("nas", 31, ["storage"]), behind: "home" };
@@ -103,7 +106,8 @@ test("every host that could be the mesh's relay forwards the mesh's IP version, 
   ]);
 });
 
-// Broken by: omitting these, which kubeadm's preflight checks require, or setting them where pods have no IPv6.
+// Broken by: omitting these, which kubeadm's preflight checks require, or setting them where pods
+// have no IPv6.
 test("a node enables and forwards IPv6 only if its pods use it", () => {
   const forwarding = (of: Site) =>
     Object.keys(planHost(layers, of, node1!).parameters).filter((name) => name.includes("ipv6"));
@@ -138,8 +142,8 @@ test("one more balancer does not change the order of the others", () => {
     expect(api(larger, on).filter((address) => address !== "10.9.8.10")).toEqual(api(site, on));
 });
 
-// Broken by: sending the nodes at home through the internet, so that they lose the API when their internet connection is
-// down.
+// Broken by: sending the nodes at home through the internet, so that they lose the API when their
+// internet connection is down.
 test("balancers on the internet do not stand between nodes at home and their API", () => {
   const facing = (away: readonly string[]) =>
     smallSite({
@@ -153,7 +157,8 @@ test("balancers on the internet do not stand between nodes at home and their API
   expect(addresses("gate1", "gate2", "node1", "node2")).toEqual(["10.9.8.11", "10.9.8.12"]);
 });
 
-// Broken by: listing only the control plane itself, which then could not join: its own API is not up before that.
+// Broken by: listing only the control plane itself, which then could not join: its own API is not
+// up before that.
 test("without a balancer, a control plane tries its own API first, then the others", () => {
   const hosts = site.hosts.slice(2);
   expect(api(smallSite({ hosts }), hosts[1]!)).toEqual(["10.9.8.22", "10.9.8.21"]);

@@ -1,6 +1,6 @@
 /**
- * How a read interprets a host's modules and parameters, and where they are stored. What a kernel makes of them is for
- * test/lab.
+ * How a read interprets a host's modules and parameters, and where they are stored. What a kernel
+ * makes of them is for test/lab.
  */
 import { expect, test } from "vitest";
 import {
@@ -69,7 +69,8 @@ test("invalid names of sets, modules and parameters are refused", () => {
   ]);
 });
 
-// Broken by: taking the state's modules for plain names, after a run that ended between its read and the repair.
+// Broken by: taking the state's modules for plain names, after a run that ended between its read
+// and the repair.
 test("a note that an earlier read has left in the state is no difference", async () => {
   const facts = { modules: "br_netfilter\n", parameters: "", unloaded: "" };
   const session = new FakeSession({ h: facts });
@@ -103,7 +104,8 @@ const kernel = {
   masked: [],
 };
 
-// Broken by: a name that "99-sysctl.conf" or "local.conf" sorts after, whose values a boot would then prefer.
+// Broken by: a name that "99-sysctl.conf" or "local.conf" sorts after, whose values a boot would
+// then prefer.
 test("the parameters' file sorts after everybody else's, and a boot applies it", async () => {
   const host = kernelHost();
   await kind.create(host, kernel);

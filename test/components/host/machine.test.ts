@@ -143,7 +143,8 @@ test.each<[string, Partial<MachineFacts>, string[]]>([
   expect(machineFaults({ ...fit, ...change }, wanted, 1000)).toEqual(expected);
 });
 
-// Broken by: comparing with the time at which the answer arrives. Another read of the same host may hang for two minutes.
+// Broken by: comparing with the time at which the answer arrives. Another read of the same host may
+// hang for two minutes.
 test.each([
   ["a slow answer", 90, []],
   ["a slow clock", 0, ['node1 has a clock that is 90 s slow: set it ("timedatectl")']],

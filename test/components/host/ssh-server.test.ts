@@ -1,6 +1,6 @@
 /**
- * What a read says about the SSH server at the next boot, with stand-ins for /proc and systemd's files. That the unit
- * is enabled again is shown on hosts.
+ * What a read says about the SSH server at the next boot, with stand-ins for /proc and systemd's
+ * files. That the unit is enabled again is shown on hosts.
  */
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

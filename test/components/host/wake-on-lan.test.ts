@@ -1,4 +1,7 @@
-/** How Linux is configured so that a machine wakes, with a stand-in for ethtool. No real card has woken one. */
+/**
+ * How Linux is configured so that a machine wakes, with a stand-in for ethtool. No real card has
+ * woken one.
+ */
 import { expect, test } from "vitest";
 import { POWER_OFF, shutDown } from "#components/addons/power/switch";
 import { prepareHost } from "#components/host/layer";

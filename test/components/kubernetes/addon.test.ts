@@ -58,7 +58,8 @@ test("an account with older pods is shown with their names", () => {
   });
 });
 
-// Broken by: comparing with the state's text as it is, after a run that ended between its read and the repair.
+// Broken by: comparing with the state's text as it is, after a run that ended between its read and
+// the repair.
 test("a comment that an earlier read has left in the state is no difference", () => {
   const first = liveObjects(declared, "", "", { "kube-flannel/flannel": ["a"] });
   expect(liveObjects(first, "", "", {})).toEqual(declared);
@@ -96,7 +97,8 @@ test("an addition that applying would remove is shown", () => {
   ]);
 });
 
-// Broken by: applying at once. Nothing can be created in a terminating namespace, and its objects are deleted with it.
+// Broken by: applying at once. Nothing can be created in a terminating namespace, and its objects
+// are deleted with it.
 test("objects are applied once the namespace that somebody has deleted is gone, whatever else is terminating", async () => {
   const kubectl = `shift 2; case "$*" in
     "get namespaces"*) printf 'namespace/other\\nnamespace/kube-flannel\\n' ;;
@@ -128,7 +130,8 @@ test("after an outage, objects are applied once a control plane's kubeconfig wor
   expect(host.text("said")).toBe("unauthorized\napplied\n");
 });
 
-// Broken by: a Namespace among the objects. Deleting the policies of a release would delete its volumes.
+// Broken by: a Namespace among the objects. Deleting the policies of a release would delete its
+// volumes.
 test("a namespace that is not among the objects is created if it is missing, and never deleted", async () => {
   const kubectl = `shift 2; case "$*" in
     "get namespaces"*) ;;

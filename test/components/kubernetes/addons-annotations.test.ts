@@ -46,7 +46,8 @@ test.each([
   expect((await sentOf(found)).metadata["annotations"]).toEqual(scraped);
 });
 
-// Broken by: taking somebody else's annotation for an edit, or dropping it when the object is restored.
+// Broken by: taking somebody else's annotation for an edit, or dropping it when the object is
+// restored.
 test("other people's annotations are no difference, and survive a repair", async () => {
   const beside = annotated({ ...scraped, ...lent });
   expect(await standingOf(await turned(annotated(scraped), beside))).toBe("in place");
@@ -66,7 +67,8 @@ test.each([
   expect(await standingOf(await turned(counted("1"), deployment(2)))).toBe("in place");
 });
 
-// Broken by: showing every annotation on a site whose record was written before annotations were kept.
+// Broken by: showing every annotation on a site whose record was written before annotations were
+// kept.
 test("a record without annotations has none to compare, and a repair from it removes none", async () => {
   const old = addon("Service", "kube-dns", { spec: { clusterIP: "10.41.0.10" } });
   const now = annotated({ ...scraped, ...lent }, old);

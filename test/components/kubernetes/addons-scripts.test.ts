@@ -1,5 +1,6 @@
 /**
- * How kubectl is called, and what its refusals lead to. The scripts run in the real shell, with a stand-in for kubectl.
+ * How kubectl is called, and what its refusals lead to. The scripts run in the real shell, with a
+ * stand-in for kubectl.
  */
 import { expect, test } from "vitest";
 import { addon, complete, deployment, list, nameOf, recordOf } from "./kubeadm-addons";
@@ -9,8 +10,8 @@ import { StandInHost } from "./stand-in-host";
 const manifest = { "etc/manifests/kube-apiserver.yaml": "    - --advertise-address=10.66.0.11\n" };
 const joined = { ...manifest, "own/member": "digest" };
 
-// Broken by: querying through the name of all balancers, of which the first may be dead. If `timeout` starts kubectl, it
-// skips the shell function that adds the control plane's own server.
+// Broken by: querying through the name of all balancers, of which the first may be dead. If
+// `timeout` starts kubectl, it skips the shell function that adds the control plane's own server.
 test("a control plane queries its own API server for the addons", async () => {
   const kubectl = `case "$*" in "--server https://10.66.0.11:6443 "*get*) cat $host/found ;; *) exit 1 ;; esac`;
   const found = list(complete.slice(1));
@@ -18,8 +19,8 @@ test("a control plane queries its own API server for the addons", async () => {
   expect(await addonsOfA(host)).toMatch(/^missing: ServiceAccount\/coredns; /);
 });
 
-// Messages of API server 1.36. Broken by: taking a refusal for an API that does not answer, which other resources
-// report.
+// Messages of API server 1.36. Broken by: taking a refusal for an API that does not answer, which
+// other resources report.
 test("an administrator without permissions is shown, and a system:masters user restores them", async () => {
   const message =
     'Error from server (Forbidden): serviceaccounts "coredns" is forbidden: User "kubernetes-admin" cannot get resource';

@@ -1,6 +1,6 @@
 /**
- * kubeadm's addons: what counts as a difference, and how they are restored. What the API and kubectl do is tested in
- * the lab.
+ * kubeadm's addons: what counts as a difference, and how they are restored. What the API and
+ * kubectl do is tested in the lab.
  */
 import { expect, test } from "vitest";
 import type { HostAccess } from "#provider/access";

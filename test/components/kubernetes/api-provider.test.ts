@@ -1,4 +1,7 @@
-/** The provider of the cluster's objects. What its settings do is shown in test/lab/setup/single-node.test.ts. */
+/**
+ * The provider of the cluster's objects. What its settings do is shown in
+ * test/lab/setup/single-node.test.ts.
+ */
 import { expect, test } from "vitest";
 import { recordingOf, stackDocument } from "../../support/stacks";
 
@@ -10,8 +13,8 @@ test("the provider adopts objects that exist, and puts edited fields back", asyn
   });
 });
 
-// Broken by: renaming a resource without an alias. On existing sites, the engine would adopt the object under the new name
-// and then delete it under the old one, without an error.
+// Broken by: renaming a resource without an alias. On existing sites, the engine would adopt the
+// object under the new name and then delete it under the old one, without an error.
 test("each object keeps the resource that existing sites have for it", async () => {
   const page = { name: "visits", service: "visits", port: 80 };
   const { resources } = await recordingOf({

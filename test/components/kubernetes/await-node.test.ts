@@ -15,7 +15,8 @@ test("a node that is Ready and has its pod network", async () => {
   await waits({ node, network: "network", subnets: "10.244.1.1/24" });
 });
 
-// Broken by: trusting a node that is Ready because flannel's first container has run, while the second one fails.
+// Broken by: trusting a node that is Ready because flannel's first container has run, while the
+// second one fails.
 test.each([
   ["flannel is not up yet", { node }],
   ["flannel is not up yet", { node, network: "network", subnets: "10.244.7.1/24" }],
@@ -26,8 +27,8 @@ test.each([
   await expect(waits(facts)).rejects.toThrow(` s: ${unmet}`);
 });
 
-// Broken by: trusting the API, which still takes a node for Ready whose kubelet has just exited; or continuing to wait
-// for one that is crash-looping.
+// Broken by: trusting the API, which still takes a node for Ready whose kubelet has just exited; or
+// continuing to wait for one that is crash-looping.
 test("a kubelet that does not stay up is named with its last log lines", async () => {
   const facts = { node, network: "network", ended: "the kubelet does not run: no such file" };
   await expect(waits(facts)).rejects.toThrow(" s: the kubelet does not run: no such file");
@@ -41,8 +42,8 @@ test("if the node only has to exist, nothing else is checked", async () => {
   await waits({ node }, { ready: false, seconds: -1 });
 });
 
-// Broken by: not comparing flannel's file with the Node. If the node got another network, its pods are cut off from the
-// others.
+// Broken by: not comparing flannel's file with the Node. If the node got another network, its pods
+// are cut off from the others.
 test.each([
   ["10.244.1.1/24", "network"],
   ["10.244.7.1/24", "[flannel serves 10.244.7.1/24, not 10.244.1.1/24]"],

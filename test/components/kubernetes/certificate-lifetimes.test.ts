@@ -1,4 +1,7 @@
-/** Years pass for the tls plugin under the real engine. Not proved here: that the original plugin renews as its stand-in does. */
+/**
+ * Years pass for the tls plugin under the real engine. Not proved here: that the original plugin
+ * renews as its stand-in does.
+ */
 import { X509Certificate } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * When certificates are due, and in which order they are renewed. That kubeadm and the kubelet do it is shown by the
- * lab's tests.
+ * When certificates are due, and in which order they are renewed. That kubeadm and the kubelet do
+ * it is shown by the lab's tests.
  */
 import { X509Certificate } from "node:crypto";
 import { expect, test } from "vitest";
@@ -60,7 +60,8 @@ test.each([
   expect(dueCertificates(ends, daysBefore(days))).toEqual(due);
 });
 
-// Broken by: one threshold for all. A kubelet's certificate lasts a year, so it would be due in every run.
+// Broken by: one threshold for all. A kubelet's certificate lasts a year, so it would be due in
+// every run.
 test("a kubelet's certificate is due only once the kubelet has failed to renew it", () => {
   const ends = certificateExpiries(`# kubelet\n${authority}`);
   expect([30, 29.9].map((days) => dueCertificates(ends, daysBefore(days)))).toEqual([
@@ -74,7 +75,8 @@ const withDaysLeft = (days: number) => {
   return new FakeSession({ node3: { ...running(others)["node3"], servers } });
 };
 
-// Broken by: a renewal that is refused for the quorum, and so fails the run that gives up a dead host.
+// Broken by: a renewal that is refused for the quorum, and so fails the run that gives up a dead
+// host.
 test.each([
   [3, 0, 300, "expires in 300 days", 0],
   [1, 0, 300, "expires in 300 days", 0],
@@ -142,7 +144,8 @@ test.each([
   ).toBe(shown);
 });
 
-// Broken by: checking only who has signed it. A controller manager with the scheduler's would not be allowed to do its work.
+// Broken by: checking only who has signed it. A controller manager with the scheduler's would not
+// be allowed to do its work.
 test.each([
   ["scheduler.conf", "system:kube-scheduler", "valid"],
   [
@@ -166,7 +169,8 @@ test("a peer's expired etcd certificates are renewed before this control plane r
   expect(session.ran.map(({ host }) => host)).toEqual(["node2", "node3"]);
 });
 
-// Broken by: leaving a file without a certificate to kubeadm, which keeps it and then cannot renew it.
+// Broken by: leaving a file without a certificate to kubeadm, which keeps it and then cannot renew
+// it.
 test("a control plane's certificates are renewed with its declared configuration, and its kubelet's if due", async () => {
   const servers = `# scheduler.conf\n# super-admin.conf\n${authority}# etcd/peer.crt\n`;
   const session = new FakeSession({
@@ -183,7 +187,8 @@ test("a control plane's certificates are renewed with its declared configuration
   );
 });
 
-// Broken by: starting the kubelet last. It restarts the pods that are stopped, and the run waits for that.
+// Broken by: starting the kubelet last. It restarts the pods that are stopped, and the run waits
+// for that.
 test("the kubelet and its manifests are repaired before any pod is stopped", async () => {
   const session = new FakeSession(running(others));
   const changed = ["certificates", "kubelet", "manifests"] as const;
@@ -214,8 +219,8 @@ test("nothing is renewed or changed while etcd would lose its quorum", async () 
   expect(session.ran).toEqual([]);
 });
 
-// Broken by: waiting until each pod serves. An API server without its etcd can only serve after that is repaired, later
-// in the run.
+// Broken by: waiting until each pod serves. An API server without its etcd can only serve after
+// that is repaired, later in the run.
 test.each([
   ["did not serve before", "exit 1", "exit 1"],
   ["served before", "echo ok", "[ -e $host/again ] && echo ok || { touch $host/again; exit 1; }"],
@@ -245,7 +250,8 @@ test("if kubeadm cannot renew a certificate, the old one and its key stay", asyn
   for (const [path, text] of Object.entries(pki)) expect(host.text(path)).toBe(text);
 });
 
-// Broken by: restoring the file alone. An etcd that was started with another CA would refuse everybody.
+// Broken by: restoring the file alone. An etcd that was started with another CA would refuse
+// everybody.
 test.each([
   ["before somebody changed a CA", "2026-01-01T00:00:00Z", false],
   ["with a foreign CA", "2099-01-01T00:00:00.123456789Z", true],
@@ -311,8 +317,8 @@ async function renewKubeconfigs(host: StandInHost): Promise<void> {
   for (const { script, stdin } of session.ran) await host.run(inputs.access, script, { stdin });
 }
 
-// Broken by: moving only files out of the way. If a container was started without its kubeconfig, containerd has
-// created a directory.
+// Broken by: moving only files out of the way. If a container was started without its kubeconfig,
+// containerd has created a directory.
 test("a directory in place of a kubeconfig is moved out of the way of the new one", async () => {
   const commands = { kubeadm: kubeconfigPhase, crictl: "" };
   const host = new StandInHost(commands, { "etc/scheduler.conf/kept": "", "own/member": "digest" });
@@ -321,7 +327,8 @@ test("a directory in place of a kubeconfig is moved out of the way of the new on
   expect(host.text("etc/scheduler.conf.off/kept")).toBe("");
 });
 
-// Broken by: removing the empty file that the kubelet has created, before kubeadm writes the new one.
+// Broken by: removing the empty file that the kubelet has created, before kubeadm writes the new
+// one.
 test("a scheduler that restarts during the renewal gets its kubeconfig", async () => {
   const containerStart = "[ -e $host/etc/scheduler.conf ] || mkdir $host/etc/scheduler.conf";
   const commands = { kubeadm: `${containerStart}\n${kubeconfigPhase}`, crictl: "" };

@@ -1,4 +1,7 @@
-/** Clearing a node must not delete what is in its volumes. The script runs in the real shell, on stand-in files. */
+/**
+ * Clearing a node must not delete what is in its volumes. The script runs in the real shell, on
+ * stand-in files.
+ */
 import { expect, test } from "vitest";
 import { onNode } from "../../support/scripts";
 import { access } from "./fake-session";
@@ -43,7 +46,8 @@ test("a volume that stays mounted keeps its data, and the error names it", async
   expect(node.text(file)).toBe("somebody's");
 });
 
-// Broken by: taking "Device or resource busy" for a failure. The host could neither leave nor join again.
+// Broken by: taking "Device or resource busy" for a failure. The host could neither leave nor join
+// again.
 test.each([
   ["is emptied", ":", undefined],
   ["that cannot be emptied stops the run", 'echo kept >"$host/data/kept"', "kept\n"],

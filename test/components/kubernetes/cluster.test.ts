@@ -24,8 +24,8 @@ test("bare hosts: initialised once, with the chosen host's configuration", async
   );
 });
 
-// Broken by: querying only the hosts that are on. If they were reinstalled, they would form a second cluster with the
-// same CA.
+// Broken by: querying only the hosts that are on. If they were reinstalled, they would form a
+// second cluster with the same CA.
 test("no cluster is initialised while a host that may hold it is declared offline", async () => {
   const refusals = (hosts: Hosts, ...offline: readonly string[]) =>
     kind.refuse!(new FakeSession(hosts), inputs(...offline));
@@ -72,7 +72,8 @@ test.each([
   );
 });
 
-// Broken by: leaving the check to kubeadm, which fails halfway, after the preview has promised a cluster.
+// Broken by: leaving the check to kubeadm, which fails halfway, after the preview has promised a
+// cluster.
 test("files of a node without a record are refused", async () => {
   const session = new FakeSession({ a: {}, b: { foreign_files: "/var/lib/etcd/member\n" }, c: {} });
   expect(await kind.refuse!(session, inputs())).toEqual([
@@ -110,7 +111,8 @@ test("networks of a running cluster are read, and a change is refused", async ()
   expect(await kind.refuse!(session, inputs("a"), inputs())).toEqual([]);
 });
 
-// Broken by: identifying a cluster by its live files, since a single edited one would then stop every run.
+// Broken by: identifying a cluster by its live files, since a single edited one would then stop
+// every run.
 test("an edited CA file on one control plane is no difference of the cluster", async () => {
   const facts = { ...member, authority: `${own}# evil` };
   const live = await kind.read(new FakeSession({ a: facts, b: {}, c: {} }), inputs());

@@ -53,8 +53,8 @@ test.each<[string, Record<string, string>, string | undefined]>([
   ["before flannel has come up", { "cni/10-flannel.conflist": "{}" }, undefined],
   ["as flannel leaves it", flannels, "{}"],
   ["without flannel's configuration", { ...come, "cni/87-podman.conflist": "" }, ""],
-  // Broken by: checking only the file. This node's pods reach no others, and half of the requests to its ports are
-  // lost.
+  // Broken by: checking only the file. This node's pods reach no others, and half of the requests
+  // to its ports are lost.
   [
     "without flannel's interface, which was lost with the mesh's",
     { "cni/10-flannel.conflist": "{}", "flannel/subnet.env": "", "net/wg0": "" },
@@ -76,8 +76,8 @@ test.each<[string, Record<string, string>, string | undefined]>([
     "[flannel/subnet.env is missing]",
   ],
   ["with a bridge", { ...flannels, ...bridge }, "{}"],
-  // Broken by: ignoring the bridge's address. Pods of a recreated node have another network, and the plugin refuses
-  // them.
+  // Broken by: ignoring the bridge's address. Pods of a recreated node have another network, and
+  // the plugin refuses them.
   [
     "with the bridge of a former network",
     { ...flannels, ...pod, "net/cni0/addresses": "10.9.7.1/24\n", "net/veth1a/master": "" },
@@ -119,7 +119,8 @@ test.each<[string, Record<string, string>, string | undefined]>([
   if ("cni/87-podman.conflist" in files) expect(host.text("cni/87-podman.conflist")).toBe("");
 });
 
-// Broken by: taking a pod that is just being created for one that is gone. Its address would be given to a second one.
+// Broken by: taking a pod that is just being created for one that is gone. Its address would be
+// given to a second one.
 test("if no address is left, those of pods that do not exist are released", async () => {
   const [created, running, gone] = ["a", "b", "c"].map((digit) => digit.repeat(64));
   const reserved = (pod: string, n: number) =>
@@ -147,8 +148,8 @@ test("if no address is left, those of pods that do not exist are released", asyn
   expect(left).toEqual([2, 3]);
 });
 
-// Broken by: restarting the container, which uses the token of a deleted account, or waits for five minutes in
-// back-off.
+// Broken by: restarting the container, which uses the token of a deleted account, or waits for five
+// minutes in back-off.
 test("if flannel's container does not come up, its pod is replaced", async () => {
   const waiting = `case "$*" in *ps*) ;; esac`;
   const kubectl = `
@@ -168,7 +169,8 @@ printf 'FLANNEL_SUBNET=10.9.1.1/24\\nFLANNEL_MTU=1370\\n' >$host/flannel/subnet.
   );
 });
 
-// Broken by: assuming that flannel is up because it once was. A node whose object was recreated has other networks.
+// Broken by: assuming that flannel is up because it once was. A node whose object was recreated has
+// other networks.
 test("flannel with a former network is restarted, and its bridge recreated", async () => {
   const former = "FLANNEL_SUBNET=10.9.7.1/24\nFLANNEL_MTU=1370\n";
   const host = new StandInHost(

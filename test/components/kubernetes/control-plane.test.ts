@@ -29,7 +29,8 @@ const lost = golden("kubernetes/node.json")
   .replace("kubelet is posting ready status", "Kubelet stopped posting node status.");
 const now = new Date().toISOString();
 
-// Broken by: trusting that the Node object exists. A kubelet that uses another name is no member of the cluster.
+// Broken by: trusting that the Node object exists. A kubelet that uses another name is no member of
+// the cluster.
 test.each([
   ["not Ready: Kubelet stopped posting node status.", lost],
   ["in the cluster", lost.replaceAll("2026-11-21T03:37:12Z", now)],

@@ -1,4 +1,7 @@
-/** CoreDNS's configuration: kubeadm's own, or the inventory's. What CoreDNS makes of it is tested in the lab. */
+/**
+ * CoreDNS's configuration: kubeadm's own, or the inventory's. What CoreDNS makes of it is tested in
+ * the lab.
+ */
 import { expect, test } from "vitest";
 import type { HostAccess } from "#provider/access";
 import type { Answer } from "#provider/kind";
@@ -22,7 +25,9 @@ async function live(text: string | undefined, wanted: string) {
   return { addons, corefile };
 }
 
-/** What was done, in order: a phase of kubeadm, a removal, a record, or a Corefile that was written. */
+/**
+ * What was done, in order: a phase of kubeadm, a removal, a record, or a Corefile that was written.
+ */
 const doneBy = (session: FakeSession): string[] =>
   session.ran.map(({ script, stdin }) => {
     const [, name, json] = /^(\S+) (.*)\n$/.exec(stdin) ?? [];

@@ -1,4 +1,7 @@
-/** How a control plane names the server that does not run on it. The commands are stand-ins; df prints as coreutils do. */
+/**
+ * How a control plane names the server that does not run on it. The commands are stand-ins; df
+ * prints as coreutils do.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/kubernetes/kinds/control-plane/kind";
 import { gateAfterRepair, rejoinEtcd } from "#components/kubernetes/kinds/control-plane/gate";
@@ -11,7 +14,10 @@ import { StandInHost } from "./stand-in-host";
 
 const panic = '{"level":"panic","msg":"failed to open WAL"}';
 
-/** node3, whose API server does not answer. @param runs those of its servers that run @param free MiB on etcd's disk */
+/**
+ * node3, whose API server does not answer. @param runs those of its servers that run @param free
+ * MiB on etcd's disk
+ */
 const hostWith = (runs: string, free: number) =>
   new StandInHost(
     {
@@ -41,7 +47,8 @@ test.each([
   expect(live?.warnings).toEqual(warnings);
 });
 
-// Broken by: taking its last log lines for a sign of damaged data. It would rejoin, and run out of space again.
+// Broken by: taking its last log lines for a sign of damaged data. It would rejoin, and run out of
+// space again.
 test("the data of an etcd whose disk is full are left alone, and nobody waits for it", async () => {
   const serving = { member: "yes", ready: "yes", list: golden("kubernetes/members.json") };
   const peers = new FakeSession({ node1: { ...serving, stdout: others }, node2: {} });

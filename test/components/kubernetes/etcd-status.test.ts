@@ -1,4 +1,6 @@
-/** What is wrong with etcd as a whole. The scripts run in the real shell, on a stand-in for etcd. */
+/**
+ * What is wrong with etcd as a whole. The scripts run in the real shell, on a stand-in for etcd.
+ */
 import { expect, test } from "vitest";
 import { etcdStatus, restoreEtcd } from "#components/kubernetes/live/etcd/etcd-status";
 import { golden } from "../../support/golden";

@@ -13,7 +13,10 @@ export interface Ran {
 /** Facts of each host, and its output under "stdout". A host without an entry cannot be reached. */
 export type Hosts = Readonly<Record<string, Readonly<Record<string, string>>>>;
 
-/** Answers every read of a host with the same facts, and records what was run. It proves nothing about the scripts. */
+/**
+ * Answers every read of a host with the same facts, and records what was run. It proves nothing
+ * about the scripts.
+ */
 export class FakeSession implements Session {
   readonly ran: Ran[] = [];
   private readonly controller = new AbortController();
@@ -52,7 +55,10 @@ export function access(host: string, more: Partial<HostAccess> = {}): HostAccess
   return { host, address: "192.0.2.1", port: 22, user: "root", hostKey: "ssh-ed25519 A", ...more };
 }
 
-/** Waits for this many scripts, and then cancels: the fake cannot answer what the update waits for next. */
+/**
+ * Waits for this many scripts, and then cancels: the fake cannot answer what the update waits for
+ * next.
+ */
 export async function begun(session: FakeSession, update: Promise<unknown>, scripts: number) {
   const end = update.catch(() => undefined);
   await expect.poll(() => session.ran.length).toBe(scripts);

@@ -1,4 +1,7 @@
-/** Where Helm's records are and what they contain. Records that Helm itself has written are read in test/plugins. */
+/**
+ * Where Helm's records are and what they contain. Records that Helm itself has written are read in
+ * test/plugins.
+ */
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { listRevisions, storedRelease } from "#components/kubernetes/live/api/helm-records";

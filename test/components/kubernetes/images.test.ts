@@ -1,4 +1,7 @@
-/** What a node's image store reports, and what is pulled. What the store itself does is tested in the lab. */
+/**
+ * What a node's image store reports, and what is pulled. What the store itself does is tested in
+ * the lab.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/kubernetes/kinds/images/kind";
 import { access, FakeSession } from "./fake-session";
@@ -40,8 +43,8 @@ test("without images or a store they are missing; a silent store is its service'
   expect((await kind.read(silent, inputs))?.inputs).toEqual(inputs);
 });
 
-// Broken by: trusting containerd alone. Until its next start it remembers what its folder has lost, and after that no
-// pod starts.
+// Broken by: trusting containerd alone. Until its next start it remembers what its folder has lost,
+// and after that no pod starts.
 test("what containerd remembers but its folder has lost is missing, and containerd starts empty before anything is pulled", async () => {
   const meta = "containerd/io.containerd.metadata.v1.bolt/meta.db";
   const snapshots = "containerd/io.containerd.snapshotter.v1.overlayfs/snapshots/1/fs/etcd";
@@ -90,8 +93,8 @@ esac`;
 const bolt = (error: string) =>
   `time="t" level=warning msg="failed to load plugin" error="${error}" id=io.containerd.metadata.v1.bolt type=io.containerd.metadata.v1`;
 
-// Broken by: trusting systemd, which calls a containerd without its database active; or emptying the folder of one whose disk
-// is full.
+// Broken by: trusting systemd, which calls a containerd without its database active; or emptying
+// the folder of one whose disk is full.
 test.each([
   ["whose database is damaged", "active", bolt("invalid database"), true],
   ["that finds no room", "active", bolt("no space left on device"), false],

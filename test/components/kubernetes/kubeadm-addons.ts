@@ -1,4 +1,7 @@
-/** kubeadm's addons as an API returns them. None of this is recorded: what a real API returns is tested in the lab. */
+/**
+ * kubeadm's addons as an API returns them. None of this is recorded: what a real API returns is
+ * tested in the lab.
+ */
 import { objects } from "#components/kubernetes/live/addons/addon-objects";
 import { recordAddons } from "#components/kubernetes/live/addons/addons";
 import { access, FakeSession } from "./fake-session";

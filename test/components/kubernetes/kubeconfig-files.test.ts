@@ -1,6 +1,7 @@
 /**
- * What a node's kubeconfigs contain, in the texts of kubeadm 1.36.2 (`kubeadm init phase kubeconfig`) and of a kubelet
- * that has joined with a token. That the real binaries read them the same way is shown on machines.
+ * What a node's kubeconfigs contain, in the texts of kubeadm 1.36.2
+ * (`kubeadm init phase kubeconfig`) and of a kubelet that has joined with a token. That the real
+ * binaries read them the same way is shown on machines.
  */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
@@ -75,7 +76,10 @@ async function standing(files: Files, server?: string): Promise<string> {
   return kubeconfigStatus(kubeconfigFaults(answer, nodeInputs, server));
 }
 
-/** As written by a kubelet that has joined: pkg/kubelet/certificate/bootstrap, writeKubeconfigFromBootstrapping. */
+/**
+ * As written by a kubelet that has joined: pkg/kubelet/certificate/bootstrap,
+ * writeKubeconfigFromBootstrapping.
+ */
 const joined = kubelet(endpoint)
   .replaceAll("system:node:node3@kubernetes", "default-context")
   .replaceAll("system:node:node3", "default-auth")
@@ -90,7 +94,8 @@ test.each<[string, Files, string?]>([
     "of a worker, beside a file that it does not use",
     { "kubelet.conf": joined, "admin.conf": "evil" },
   ],
-  // A missing kubeconfig of a server, or one without its certificate, is reported as a missing certificate.
+  // A missing kubeconfig of a server, or one without its certificate, is reported as a missing
+  // certificate.
   [
     "of a control plane, without the scheduler's",
     { "kubelet.conf": kubelet(own), "admin.conf": admin, "controller-manager.conf": manager },
@@ -203,14 +208,16 @@ const astray = (kubeadm: string) => {
   );
 };
 
-// Broken by: removing the old file first. A scheduler that starts in that moment leaves a directory in its place.
+// Broken by: removing the old file first. A scheduler that starts in that moment leaves a directory
+// in its place.
 test("a kubeconfig that leads elsewhere is replaced, and is never missing", async () => {
   const host = astray(`[ -f $host/etc/scheduler.conf ] || exit 1\n${kubeconfigPhase}`);
   await restoreKubeconfigs(host, controlPlaneInputs);
   expect(host.text("etc/scheduler.conf")).toBe("new scheduler\n");
 });
 
-// Broken by: removing it before kubeadm has made another. The scheduler would be down, and show a missing certificate.
+// Broken by: removing it before kubeadm has made another. The scheduler would be down, and show a
+// missing certificate.
 test("a kubeconfig that kubeadm could not recreate stays as it was", async () => {
   const host = astray(`${kubeconfigPhase}\necho no luck >&2; exit 1`);
   await expect(restoreKubeconfigs(host, controlPlaneInputs)).rejects.toThrow("no luck");

@@ -1,4 +1,7 @@
-/** How a crash-looping kubelet is reported, and what keeps it from starting. systemd's output is as in version 252. */
+/**
+ * How a crash-looping kubelet is reported, and what keeps it from starting. systemd's output is as
+ * in version 252.
+ */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { kind } from "#components/kubernetes/kinds/worker/kind";

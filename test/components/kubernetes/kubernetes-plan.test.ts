@@ -1,4 +1,7 @@
-/** A site's cluster, and the files that its nodes get. That hosts work with them is shown by the lab's tests. */
+/**
+ * A site's cluster, and the files that its nodes get. That hosts work with them is shown by the
+ * lab's tests.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -120,7 +120,8 @@ test("administrators' certificates are renewed in their last 450 days, CAs never
   ]);
 });
 
-// Broken by: using one identity for both. People's must be revocable, and Croft must repair a cluster that revoked it.
+// Broken by: using one identity for both. People's must be revocable, and Croft must repair a
+// cluster that revoked it.
 test("releases are managed as super-administrator, and people get an administrator's kubeconfig", async () => {
   const artifacts = everyArtifact(site);
   const datacentre = () => datacentreOf("small", { site, artifacts }).outputs;
@@ -179,8 +180,8 @@ test("an upgrade installs the new binaries beside the old, and changes each node
   ]);
 });
 
-// Broken by: passing the peers as known values. The preview of a new cluster would refuse its first control plane, since
-// none of them could let it join.
+// Broken by: passing the peers as known values. The preview of a new cluster would refuse its first
+// control plane, since none of them could let it join.
 test("who lets a control plane join is unknown until there is a cluster", async () => {
   const peers = async (missing: string) => {
     const artifacts = everyArtifact(site);

@@ -1,4 +1,7 @@
-/** What a control plane does to take another node out. Its scripts run in the real shell, with stand-ins for commands. */
+/**
+ * What a control plane does to take another node out. Its scripts run in the real shell, with
+ * stand-ins for commands.
+ */
 import { expect, test } from "vitest";
 import type { Session } from "#provider/kind";
 import { joinCluster } from "#components/kubernetes/live/membership/joining";
@@ -8,7 +11,10 @@ import { FakeSession } from "./fake-session";
 import { member, nodeInputs } from "./node-inputs";
 import { StandInHost } from "./stand-in-host";
 
-/** A control plane that records its requests to the API and etcd. @param node shell text that answers `kubectl get node` */
+/**
+ * A control plane that records its requests to the API and etcd.
+ * @param node shell text that answers `kubectl get node`
+ */
 const peer = (node: string, members = golden("kubernetes/members.json")) =>
   new StandInHost(
     {
@@ -44,7 +50,8 @@ const others = [
 
 test.each([
   ["one that works", "printf True", ["cordon node3", drain, ...others]],
-  // Broken by: waiting for a kubelet that has stopped, on a host that still answers SSH, to terminate its pods.
+  // Broken by: waiting for a kubelet that has stopped, on a host that still answers SSH, to
+  // terminate its pods.
   ["one whose kubelet is silent", "printf Unknown", ["cordon node3", ...others]],
   ["one without a Node object", ":", others],
 ])("a node leaves: %s", async (_, node, requests) => {
@@ -75,7 +82,8 @@ test("a host that died while it joined leaves no etcd member behind", async () =
   expect(host.text("said")).toContain('remove {"ID":"7"}');
 });
 
-// Broken by: leaving it to the dead host's own resource, which the engine deletes last. Until then, etcd admits nobody.
+// Broken by: leaving it to the dead host's own resource, which the engine deletes last. Until then,
+// etcd admits nobody.
 test("the etcd member of a dead host that is no longer declared makes way for a new control plane", async () => {
   const dead = { ID: "5", name: "node0", peerURLs: ["https://10.66.0.10:2380"], clientURLs: [] };
   const host = peer(":", membersWith(dead));
@@ -84,7 +92,8 @@ test("the etcd member of a dead host that is no longer declared makes way for a 
   expect(host.text("said")?.trim().split("\n")).toEqual(['remove {"ID":"5"}', others[1]]);
 });
 
-// Broken by: removing only the member of the same address. etcd admits one learner, so nobody could join any more.
+// Broken by: removing only the member of the same address. etcd admits one learner, so nobody could
+// join any more.
 test("a join is not barred by one that another host never finished", async () => {
   const given = { ID: "9", peerURLs: ["https://10.66.0.19:2380"], ...join };
   const host = peer(":", membersWith(given));

@@ -1,4 +1,7 @@
-/** Joining and leaving: through which host, in which order, and what is refused. The scripts run in the lab's tests. */
+/**
+ * Joining and leaving: through which host, in which order, and what is refused. The scripts run in
+ * the lab's tests.
+ */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { kind as controlPlane } from "#components/kubernetes/kinds/control-plane/kind";
@@ -48,7 +51,8 @@ test("a control plane cannot become a worker in the same run: clearing the one w
     "node3 is still a control plane of this cluster: give it neither role and run `npx croft up`, so that it leaves, before it joins as a " +
       "worker",
   ]);
-  // If it was off when the cluster removed it, it does not know that yet, and clearing it removes nothing else.
+  // If it was off when the cluster removed it, it does not know that yet, and clearing it removes
+  // nothing else.
   const taken = { ...up, stdout: "" };
   expect(await faults({ node1: taken, node2: taken, node3: other })).toEqual([]);
 });
@@ -64,7 +68,8 @@ test.each([
   expect(await faults({ node3 })).toEqual([expect.stringContaining(message)]);
 });
 
-// Broken by: leaving it to the run, which first sends all workers to an API server that is not there.
+// Broken by: leaving it to the run, which first sends all workers to an API server that is not
+// there.
 test("a control plane cannot replace the only one in a single step", async () => {
   const lonely = (peers: Hosts) => {
     const hosts = Object.keys(peers).map((host) => access(host));
@@ -100,8 +105,8 @@ test("a bare host may join, and an existing member may be changed", async () => 
   expect(await joinFaults(session, inputs, "a worker", foreign)).toHaveLength(1);
 });
 
-// Broken by: letting kubeadm find the cluster by its token. Whoever has deleted the ConfigMap `cluster-info`, or closed it to
-// the public, could add no host any more.
+// Broken by: letting kubeadm find the cluster by its token. Whoever has deleted the ConfigMap
+// `cluster-info`, or closed it to the public, could add no host any more.
 test("a joining node needs nothing but what it is sent, and trusts only the declared CA", () => {
   const token = "abcdef.0123456789abcdef";
   const sent = joinLines(inputs, token, part)

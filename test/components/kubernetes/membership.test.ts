@@ -1,4 +1,7 @@
-/** How a host determines whether it is a member of a cluster. The scripts run in the real shell, on stand-in files. */
+/**
+ * How a host determines whether it is a member of a cluster. The scripts run in the real shell, on
+ * stand-in files.
+ */
 import { expect, test } from "vitest";
 import { kind as controlPlane } from "#components/kubernetes/kinds/control-plane/kind";
 import { kind as cluster } from "#components/kubernetes/kinds/kubernetes-cluster/kind";
@@ -26,7 +29,8 @@ const host = (files: Readonly<Record<string, string>>) =>
 test.each([
   ["a bare host", {}, false],
   ["a host with a record", { ...joined, "own/member": "digest" }, true],
-  // Broken by: trusting only the record. The next run would clear a working control plane, and its etcd with it.
+  // Broken by: trusting only the record. The next run would clear a working control plane, and its
+  // etcd with it.
   ["a host that has lost its record", joined, true],
   ["a host with an unfinished join", { ...joined, "own/joining": "" }, false],
 ])("whether it is a member: %s", async (_, files, member) => {
@@ -71,8 +75,8 @@ test.each([
   expect(member.text("own/member")?.trim()).toBe(record);
 });
 
-// Broken by: taking an unfinished answer for that of a bare host. A node with a failing disk would be cleared, and joined
-// again.
+// Broken by: taking an unfinished answer for that of a bare host. A node with a failing disk would
+// be cleared, and joined again.
 test("a host that cannot read its record is not taken for one without", async () => {
   const cat = `case "$*" in
     */own/member) echo "cat: $1: Input/output error" >&2; exit 1 ;;

@@ -1,4 +1,7 @@
-/** What a node reserves, who goes first, and the inotify limits. A real eviction is in test/lab/cluster/memory-and-old-state. */
+/**
+ * What a node reserves, who goes first, and the inotify limits. A real eviction is in
+ * test/lab/cluster/memory-and-old-state.
+ */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { parse } from "yaml";

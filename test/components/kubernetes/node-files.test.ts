@@ -1,5 +1,6 @@
 /**
- * Which of a node's files are checked and repaired as a whole. The scripts run in the real shell, on stand-in files.
+ * Which of a node's files are checked and repaired as a whole. The scripts run in the real shell,
+ * on stand-in files.
  */
 import { expect, test } from "vitest";
 import { restoreManifests } from "#components/kubernetes/kinds/control-plane/repairing";
@@ -44,7 +45,8 @@ test.each([
   ],
   ["a file that others may write", "chmod 0666 pki/ca.crt", "pki/ca.crt 0666 root:root"],
   ["a folder that others may write", "chmod 0777 pki", "pki 0777 root:root"],
-  // Broken by: checking only the other folders. Whoever may write here can make the kubelet start pods.
+  // Broken by: checking only the other folders. Whoever may write here can make the kubelet start
+  // pods.
   ["the kubelet's folder for static pods", "chmod 0777 manifests", "manifests 0777 root:root"],
   ["somebody's own manifest", "chmod 0666 manifests/somebody.yaml", "root's alone"],
 ])("permissions of a node's files: %s", async (_, tampering, shown) => {
@@ -67,7 +69,8 @@ const kubelets = Object.fromEntries(
   ]),
 );
 
-// Broken by: checking only the expected files. The kubelet also reads a copy that an editor has left.
+// Broken by: checking only the expected files. The kubelet also reads a copy that an editor has
+// left.
 test.each([
   ["only kubeadm's", ["etcd.yaml", ".evil.yaml"], []],
   ["an editor's copy", ["etcd.yaml", "etcd.yaml~"], ["etcd.yaml~"]],

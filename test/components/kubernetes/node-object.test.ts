@@ -1,6 +1,6 @@
 /**
- * What is read of a Node and of etcd, and what follows from it. That the API accepts the changes is shown by the lab's
- * tests.
+ * What is read of a Node and of etcd, and what follows from it. That the API accepts the changes is
+ * shown by the lab's tests.
  */
 import { expect, test } from "vitest";
 import {

@@ -1,4 +1,7 @@
-/** Hardening and the owner's options. What the real servers make of them is in the lab's cluster/hardening and cluster/cluster-options. */
+/**
+ * Hardening and the owner's options. What the real servers make of them is in the lab's
+ * cluster/hardening and cluster/cluster-options.
+ */
 import { expect, test } from "vitest";
 import { parse, parseAllDocuments } from "yaml";
 import { renderApiServerFiles } from "#components/kubernetes/hardening";
@@ -16,8 +19,10 @@ const plan = planCluster(siteOf(stackDocument("lab")))!;
 const kubeadm = (fields: Partial<ClusterPlan>) =>
   renderKubeadm({ ...plan, ...fields }, plan.controlPlanes[0]!);
 
-// The key is from `openssl kdf -keylen 32 -kdfopt digest:SHA256 -kdfopt key:… -kdfopt info:… -binary HKDF`.
-// Broken by: any change of the derivation, which would make the Secrets of existing sites unreadable.
+// The key is from `openssl kdf -keylen 32 -kdfopt digest:SHA256 -kdfopt key:… -kdfopt info:…
+// -binary HKDF`.
+// Broken by: any change of the derivation, which would make the Secrets of existing sites
+// unreadable.
 test("both encryption configurations have the key that is derived from the CA's", () => {
   const files = renderApiServerFiles("the CA's key");
   const providers = (name: string) =>

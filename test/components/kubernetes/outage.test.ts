@@ -1,6 +1,6 @@
 /**
- * When a repaired control plane may stay unhealthy until later in the run, and when its etcd member is recreated. That
- * etcd then comes back is shown on machines.
+ * When a repaired control plane may stay unhealthy until later in the run, and when its etcd member
+ * is recreated. That etcd then comes back is shown on machines.
  */
 import { expect, test } from "vitest";
 import { isOutage, rejoinEtcd } from "#components/kubernetes/kinds/control-plane/gate";
@@ -10,7 +10,8 @@ import { controlPlaneInputs, others } from "./node-inputs";
 
 const runs = { runs: "yes" };
 
-// Broken by: waiting for this one in any case. If two have lost etcd, the first would wait forever for the second.
+// Broken by: waiting for this one in any case. If two have lost etcd, the first would wait forever
+// for the second.
 test.each([
   ["only one of three runs", { node1: {}, node2: {}, node3: runs }, true],
   ["another cannot be reached", { node1: {}, node3: runs }, true],
@@ -28,7 +29,8 @@ const serving = {
   list: golden("kubernetes/members.json"),
 };
 
-// Broken by: discarding data that the others do not have, or the data of a member that is only slow.
+// Broken by: discarding data that the others do not have, or the data of a member that is only
+// slow.
 test.each([
   ["it cannot start with its data", fatal, others, ["node1", "node3", "node1"]],
   ["it is only slow", {}, others, []],

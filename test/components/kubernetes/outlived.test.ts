@@ -1,4 +1,7 @@
-/** Pods that are older than their service account: how the API's lists are read, and which pods are recreated. */
+/**
+ * Pods that are older than their service account: how the API's lists are read, and which pods are
+ * recreated.
+ */
 import type { Request } from "#components/kubernetes/live/api/api";
 import { expect, test, vi } from "vitest";
 import { outlivedPods, restartOutlived } from "#components/kubernetes/live/pods/outlived";

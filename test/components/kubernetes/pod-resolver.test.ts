@@ -1,4 +1,7 @@
-/** The pods' resolv.conf, with a stand-in for getent. test/lab/storage/node-guards has a real DNS server and real pods. */
+/**
+ * The pods' resolv.conf, with a stand-in for getent. test/lab/storage/node-guards has a real DNS
+ * server and real pods.
+ */
 import { expect, test } from "vitest";
 import { podResolverFiles, podResolverScript } from "#components/kubernetes/render-pod-resolver";
 import { access } from "./fake-session";

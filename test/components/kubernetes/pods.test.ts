@@ -11,7 +11,10 @@ const joined = {
 const ago = (seconds: number) =>
   new Date(Date.now() - seconds * 1000).toISOString().replace(/\.\d+/, "");
 
-/** A pod: [name, phase, ready, seconds since then, what its container waits for, when it was deleted]. */
+/**
+ * A pod: [name, phase, ready, seconds since then, what its container waits for, when it was
+ * deleted].
+ */
 type Row = [string, string, string, number, string?, string?];
 
 const crashed = {
@@ -74,7 +77,8 @@ test("pods that run, have finished, are being deleted, have lost their node, or 
   ).toEqual([]);
 });
 
-// Broken by: waiting a minute after each restart, in which a pod that exits at once is ready for a moment.
+// Broken by: waiting a minute after each restart, in which a pod that exits at once is ready for a
+// moment.
 test("a pod in a crash loop is reported with its last log lines", async () => {
   const log = "[INFO] CoreDNS-1.14\n[FATAL] plugin/loop: Loop (127.0.0.1:1 -> :53) detected\n";
   const row: Row = ["kube-system/dns", "Running", "False", 9, "back-off 40s restarting failed"];

@@ -1,4 +1,7 @@
-/** Croft's own client certificate under the real engine. test/lab/upgrades/released-rollback shows that an API server accepts its substitute. */
+/**
+ * Croft's own client certificate under the real engine. test/lab/upgrades/released-rollback shows
+ * that an API server accepts its substitute.
+ */
 import { X509Certificate } from "node:crypto";
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -6,7 +9,10 @@ import { expect, test } from "vitest";
 import { standInProject } from "../../support/engine-project";
 import { has } from "../../support/prerequisites";
 
-/** Writes the certificates into a file if they are known. Another lifetime makes the engine replace them, as a renewal does. */
+/**
+ * Writes the certificates into a file if they are known. Another lifetime makes the engine replace
+ * them, as a renewal does.
+ */
 const program = (hours: number) => `
   const compiled = (name) => require(${JSON.stringify(resolve("dist/components/kubernetes"))} + "/" + name);
   compiled("certificate-lifetimes").leafLifetime.validityPeriodHours = ${hours};

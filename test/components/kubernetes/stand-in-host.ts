@@ -11,16 +11,20 @@ import { FrameReader } from "#provider/ssh/frame-reader";
 import { renderProbes, renderRun } from "#provider/ssh/script";
 
 /**
- * A folder in place of a node. Scripts run in the real shell, with their files below `etc`, `own`, `data`, `kubelet`,
- * `cgroup`, `cni`, `cni-state`, `containerd`, `net`, `flannel`, `ceph`, `ceph-log`, `ceph-etc`, `default`, `mesh`,
- * `systemd`, `local`, `ssh`, `haproxy`, `borgmatic`, `backups`, `metrics`, `sysctl`, `modules`, `apt` and `croft`, and with
- * stand-ins for commands. What the real commands make of their arguments is not proved.
+ * A folder in place of a node. Scripts run in the real shell, with their files below `etc`, `own`,
+ * `data`, `kubelet`, `cgroup`, `cni`, `cni-state`, `containerd`, `net`, `flannel`, `ceph`,
+ * `ceph-log`, `ceph-etc`, `default`, `mesh`, `systemd`, `local`, `ssh`, `haproxy`, `borgmatic`,
+ * `backups`, `metrics`, `sysctl`, `modules`, `apt` and `croft`, and with stand-ins for commands.
+ * What the real commands make of their arguments is not proved.
  */
 export class StandInHost implements Session {
   readonly signal = new AbortController().signal;
   readonly folder = mkdtempSync(join(tmpdir(), "croft-host-"));
 
-  /** @param commands shell texts by name, each called with the real command's arguments; `$host` is the folder */
+  /**
+   * @param commands shell texts by name, each called with the real command's arguments; `$host` is
+   * the folder
+   */
   constructor(
     commands: Readonly<Record<string, string>> = {},
     files: Readonly<Record<string, string>> = {},
@@ -31,7 +35,10 @@ export class StandInHost implements Session {
       this.write(`bin/${name}`, `#!/bin/sh\nhost=${this.folder}\n${text}\n`, 0o755);
   }
 
-  /** A file's text; undefined if it does not exist. @param path below the folder: "etc/scheduler.conf" */
+  /**
+   * A file's text; undefined if it does not exist.
+   * @param path below the folder: "etc/scheduler.conf"
+   */
   text(path: string): string | undefined {
     try {
       return readFileSync(join(this.folder, path), "utf8");

@@ -1,4 +1,7 @@
-/** What counts as data outside volumes. The real script reads a bundle as containerd writes it; test/lab/storage/data-rules has real ones. */
+/**
+ * What counts as data outside volumes. The real script reads a bundle as containerd writes it;
+ * test/lab/storage/data-rules has real ones.
+ */
 import { describe, expect, test } from "vitest";
 import { findUnkept, isPodOf, type UnkeptSearch } from "#components/kubernetes/live/pods/unkept";
 import { has } from "../../support/prerequisites";
@@ -10,7 +13,10 @@ const imageVolume = "io.containerd.grpc.v1.cri/containers/1/volumes/2";
 const large = "x".repeat(21 * 2 ** 20);
 const sqlite = "SQLite format 3\0".padEnd(512, "\0");
 
-/** @param files of the container, which has an emptyDir at /data, a VOLUME at /config, and a real volume at /kept */
+/**
+ * @param files of the container, which has an emptyDir at /data, a VOLUME at /config, and a real
+ * volume at /kept
+ */
 async function problemsWith(
   files: Readonly<Record<string, string>>,
   search: UnkeptSearch = {},

@@ -110,7 +110,8 @@ async function withServer(image: string) {
   return (await controlPlane.read(host, controlPlaneInputs))!.inputs;
 }
 
-// Broken by: reading only the kubelet's version. A revert would then take an API server back to an older one.
+// Broken by: reading only the kubelet's version. A revert would then take an API server back to an
+// older one.
 test("an upgrade that ended before the kubelet's turn can be continued, but not reverted", async () => {
   const live = await withServer("registry.k8s.io/kube-apiserver:v1.37.0");
   expect(live.version).toBe("v1.36.2, API server v1.37.0");
@@ -149,8 +150,8 @@ const acts = (session: FakeSession) =>
     return `${host}: ${act?.[0].trim()}`;
   });
 
-// Broken by: upgrading the kubelet before its API server or the drain, or not recording the new addons, which the next
-// preview would show as edited.
+// Broken by: upgrading the kubelet before its API server or the drain, or not recording the new
+// addons, which the next preview would show as edited.
 test("a control plane's steps: servers, record of the addons, drain, kubelet", async () => {
   const olds = { ...controlPlaneInputs, version: "v1.36.1" };
   const session = new FakeSession(running(others));
@@ -206,7 +207,8 @@ test.each([
 test("kubeadm upgrades by the declared configuration", async () => {
   const host = await upgradedServers("v1.36.1");
   expect(host.text("asked")).toMatch(/^init phase upload-config .*\nupgrade apply v1.36.2 --yes/);
-  // Broken by: leaving etcd's tag out of what kubeadm reads, or claiming there that the upgrade is over.
+  // Broken by: leaving etcd's tag out of what kubeadm reads, or claiming there that the upgrade is
+  // over.
   expect(host.text("uploaded")).toBe("kubernetesVersion: v1.36.1\netcd: {}\n");
 });
 
@@ -227,8 +229,8 @@ test.each([
   );
 });
 
-// Broken by: recording the addons only if all has gone well. The next run would then first revert those of the new
-// version.
+// Broken by: recording the addons only if all has gone well. The next run would then first revert
+// those of the new version.
 test("the addons are recorded even if the control plane does not come back", async () => {
   const olds = { ...controlPlaneInputs, version: "v1.36.1" };
   const session = new FakeSession({ node3: { ...running(others)["node3"], etcd: "" } });

@@ -7,7 +7,10 @@ import { StandInHost } from "../kubernetes/stand-in-host";
 const there = "/dev/null";
 const goneFrom = "/dev/none";
 
-/** @param socket its path @param socat what it does if the socket exists @param main process ID of the service */
+/**
+ * @param socket its path @param socat what it does if the socket exists @param main process ID of
+ * the service
+ */
 async function silent(socket: string, socat: string, main: string) {
   const host = new StandInHost({ socat, systemctl: `echo ${main}`, timeout: 'shift; "$@"' });
   // No test creates a socket: any existing file counts as one.
@@ -15,7 +18,8 @@ async function silent(socket: string, socat: string, main: string) {
   return (await host.probe(access, { text: text.replaceAll("-S", "-e") })).facts["silent"];
 }
 
-// Broken by: taking a missing socket for a stopped haproxy. A running one without a socket cannot be read.
+// Broken by: taking a missing socket for a stopped haproxy. A running one without a socket cannot
+// be read.
 test.each<[string, string, string, string, string | undefined]>([
   ["it answers", there, "echo Name: HAProxy", "7", undefined],
   ["it accepts the connection and says nothing", there, ":", "7", "yes"],

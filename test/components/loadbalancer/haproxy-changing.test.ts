@@ -1,4 +1,7 @@
-/** How a balancer's files change on its host. `haproxy` is a stand-in that accepts everything and does not run. */
+/**
+ * How a balancer's files change on its host. `haproxy` is a stand-in that accepts everything and
+ * does not run.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/loadbalancer/kinds/haproxy-server/kind";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -28,7 +31,8 @@ test.each([
   expect(host.text("haproxy/haproxy.cfg")).toBe(base + line);
 });
 
-// Broken by: assembling whatever is there. haproxy then refuses every configuration, and the server is never restored.
+// Broken by: assembling whatever is there. haproxy then refuses every configuration, and the server
+// is never restored.
 test("another server's file that somebody has filled with nonsense is skipped", async () => {
   const binaries = { haproxy: "! grep -q evil $3", systemctl: "exit 1", "systemd-tmpfiles": ":" };
   const files = { "haproxy/croft/base.cfg": base, "haproxy/croft/servers/api/n2": "evil\n" };
@@ -37,7 +41,8 @@ test("another server's file that somebody has filled with nonsense is skipped", 
   expect(host.text("haproxy/haproxy.cfg")).toBe(base + line);
 });
 
-// Broken by: restoring only the part. The next boot would find a configuration that haproxy cannot start with.
+// Broken by: restoring only the part. The next boot would find a configuration that haproxy cannot
+// start with.
 test("a configuration that haproxy cannot start with does not stay", async () => {
   const binaries = {
     haproxy: ":",

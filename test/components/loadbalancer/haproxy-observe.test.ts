@@ -1,4 +1,7 @@
-/** How a read interprets a balancer's files and haproxy's output. That the scripts work is shown on machines. */
+/**
+ * How a read interprets a balancer's files and haproxy's output. That the scripts work is shown on
+ * machines.
+ */
 import { expect, test } from "vitest";
 import { balancerFacts, parseServersState, serversIn } from "#components/loadbalancer/live/facts";
 import { observeConfiguration } from "#components/loadbalancer/kinds/haproxy-configuration/kind";
@@ -111,7 +114,8 @@ test("an undeclared server is shown as a line of the configuration", () => {
   );
 });
 
-// Broken by: leaving out every line of a known server. haproxy does not start with a file that names one twice.
+// Broken by: leaving out every line of a known server. haproxy does not start with a file that
+// names one twice.
 test.each(["10.9.8.1:6443", "10.9.8.7:6443"])("a server named twice is shown: %s", (address) => {
   const second = `    server n1 ${address}\n`;
   const twice = config.replace("    server n2 [fd00::2]:6443\n", `$&${second}`);
@@ -126,7 +130,8 @@ const stamps = `1.5 ${folder}/api/n1\n2.5 ${folder}/api/n2\n`;
 const noted = { [`${folder}/api/n1`]: "1.5", [`${folder}/api/n2`]: "2.5" };
 const evilRow = row("api", "evil", "fd00::6", 1);
 
-// Broken by: hiding every line that has a file, whoever wrote it, or cutting off a server whose host is about to leave.
+// Broken by: hiding every line that has a file, whoever wrote it, or cutting off a server whose
+// host is about to leave.
 test.each<[string, object, Record<string, string>, object]>([
   ["only declared ones", {}, { stamps }, { serverFiles: noted }],
   [
@@ -172,13 +177,17 @@ test("a process with an older configuration is not loaded; a stopped one is no d
   const old = answer({ running: `${"b".repeat(64)}\n` });
   expect(observeConfiguration(configuration, old)?.loaded).toBe(false);
   const stopped = answer({ running: undefined, servers: undefined });
-  // Broken by: taking a haproxy that does not answer for one without servers, and waiting minutes for each of them.
+  // Broken by: taking a haproxy that does not answer for one without servers, and waiting minutes
+  // for each of them.
   const silent = answer({ running: undefined, servers: undefined, silent: "yes" });
   expect(observeConfiguration(configuration, stopped)?.loaded).toBe(true);
   expect(observeConfiguration(configuration, silent)?.loaded).toBe(false);
 });
 
-/** Fields 1 and 18 of "show stat -1 1 -1" in HAProxy 2.6.12, with one frontend shut down and one disabled. */
+/**
+ * Fields 1 and 18 of "show stat -1 1 -1" in HAProxy 2.6.12, with one frontend shut down and one
+ * disabled.
+ */
 const frontends = "# pxname,status\nrelease-visits,STOP\napi,PAUSED\nhealth,OPEN\nbusy,FULL\n\n";
 
 test("frontends that accept no connections are shown, but not one that is merely full", () =>

@@ -1,6 +1,6 @@
 /**
- * The unit's commands with Debian's inadyn and a simulated Cloudflare, in a network that has only a loopback interface. Not proved
- * here: systemd, which test/lab/web/access.test.ts has.
+ * The unit's commands with Debian's inadyn and a simulated Cloudflare, in a network that has only a
+ * loopback interface. Not proved here: systemd, which test/lab/web/access.test.ts has.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

@@ -15,7 +15,8 @@ text=$(cat "$3")
 case $text in *pi4.lan*) [ -e dns ] || exit 1 ;; esac
 echo $text >>added`;
 
-// Broken by: a step that fails or waits because of one name, so that the other peers are never added.
+// Broken by: a step that fails or waits because of one name, so that the other peers are never
+// added.
 test("a name that does not resolve costs only the path to its peer, until it does", () => {
   const folder = mkdtempSync(join(tmpdir(), "croft-boot-"));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,4 +1,6 @@
-/** `mesh.endpoint` and dynamic DNS. test/lab/web/access.test.ts has the real WireGuard and inadyn. */
+/**
+ * `mesh.endpoint` and dynamic DNS. test/lab/web/access.test.ts has the real WireGuard and inadyn.
+ */
 import * as pulumi from "@pulumi/pulumi";
 import { expect, test } from "vitest";
 import type { Endpoint } from "#components/mesh/endpoint-schema";
@@ -18,7 +20,10 @@ const siteWith = (hosts: Host[], endpoint: Partial<Endpoint> = {}) =>
 const described = ({ peer, connectTo, routes }: KnownPeer) =>
   [peer.name, connectTo || "-", ...routes.map((route) => /(\d+)\/32/.exec(route)![1])].join(" ");
 
-/** For the laptop and for one host: each other member, where it is contacted, and the last numbers of its routes. */
+/**
+ * For the laptop and for one host: each other member, where it is contacted, and the last numbers
+ * of its routes.
+ */
 function paths(site: ReturnType<typeof siteWith>, name: string) {
   const { roaming, pairs } = planMesh(site);
   const known = [roaming[0]!.knows, pairs.filter((pair) => pair.host === name)];

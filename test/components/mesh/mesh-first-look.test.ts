@@ -1,4 +1,7 @@
-/** What a host may already have that a mesh cannot live with: a VPN of the same name, or a firewall that shuts it out. */
+/**
+ * What a host may already have that a mesh cannot live with: a VPN of the same name, or a firewall
+ * that shuts it out.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/mesh/kinds/mesh-routes/kind";
 import type { MeshRoutesInputs } from "#components/mesh/kinds/mesh-routes/resource";
@@ -25,7 +28,8 @@ const routes: MeshRoutesInputs = {
 const refusals = async (facts: Record<string, string>, live?: MeshRoutesInputs) =>
   (await kind.refuse!(new FakeSession({ a: facts }), routes, live)).join("\n");
 
-// Broken by: overwriting it, or taking what Croft has made for somebody else's after a loss of the state.
+// Broken by: overwriting it, or taking what Croft has made for somebody else's after a loss of the
+// state.
 test.each([
   ["a VPN of its own", { "mesh/wg0.conf": "[Interface]\nAddress = 10.1.1.1/24\n" }, "yes"],
   ["Croft's own", { "mesh/wg0.conf": "PostUp = ls /etc/wireguard/%i.d/*.conf\n" }, undefined],
@@ -45,7 +49,8 @@ const input = (policy: string, rules: string) =>
   `table inet f { chain in { type filter hook input priority 0; policy ${policy}; ${rules} }; }`;
 const ssh = "ct state established accept; tcp dport 22 accept;";
 
-// Broken by: looking at the policy alone, or at Croft's own table, which names the interface in another place.
+// Broken by: looking at the policy alone, or at Croft's own table, which names the interface in
+// another place.
 test.runIf(has("nft")).each([
   ["no rules", "", ""],
   ["a policy that drops", input("drop", ssh), "wg0"],

@@ -1,6 +1,7 @@
 /**
- * The scripts of a WireGuard interface, in the real shell with stand-ins for binaries: what they query, how long they
- * wait, and how they react. What wg and systemd make of that is shown on machines.
+ * The scripts of a WireGuard interface, in the real shell with stand-ins for binaries: what they
+ * query, how long they wait, and how they react. What wg and systemd make of that is shown on
+ * machines.
  */
 import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

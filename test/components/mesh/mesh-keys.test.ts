@@ -11,7 +11,10 @@ import { mockedOutputs } from "../../support/mocks";
 
 const hex = (text: string) => Buffer.from(text, "hex");
 
-/** libsodium's test vector, test/default/ed25519_convert.c and .exp: seed, and both keys converted to Curve25519. */
+/**
+ * libsodium's test vector, test/default/ed25519_convert.c and .exp: seed, and both keys converted
+ * to Curve25519.
+ */
 const libsodium = {
   seed: "421151a459faeade3d247115f94aedae42318124095afabe4d1451a559faedee",
   x25519Private: "8052030376d47112be7f73ed7a019293dd12ad910b654455798b4667d73de166",

@@ -1,6 +1,7 @@
 /**
- * A host leaves and its drain fails: the real engine's order, and what it keeps in the state between runs, with the
- * mesh's kinds working on a folder. Not proved here: the scripts, which test/lab runs.
+ * A host leaves and its drain fails: the real engine's order, and what it keeps in the state
+ * between runs, with the mesh's kinds working on a folder. Not proved here: the scripts, which
+ * test/lab runs.
  */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -86,7 +87,8 @@ describe.runIf(has("engine"))("a host that leaves the mesh", { timeout: 240_000 
     expect(await shown("nas,pc")).toEqual([]);
   });
 
-  // Broken by: judging undeclared peers by today's declaration alone. The second run would cut the leaving host off.
+  // Broken by: judging undeclared peers by today's declaration alone. The second run would cut the
+  // leaving host off.
   test("is still known to the next run if it does not drain, and stays in the mesh until it does", async () => {
     writeFileSync(at("stuck"), "");
     await failing("pc");
@@ -109,7 +111,8 @@ describe.runIf(has("engine"))("a host that leaves the mesh", { timeout: 240_000 
     expect(await shown("pc")).toEqual([]);
   });
 
-  // Broken by: accepting keys for as long as they exist, since no run has recorded yet that this one was removed.
+  // Broken by: accepting keys for as long as they exist, since no run has recorded yet that this
+  // one was removed.
   test("is undeclared at once if it is brought back by hand", async () => {
     byHand("nas");
     expect(await shown("pc")).toEqual(ofNobody);

@@ -1,6 +1,7 @@
 /**
- * How a read interprets a peer that is no longer declared: either it is about to leave, or it is undeclared. The
- * state's inputs are those of a run that ended before the peer was removed, as shown in mesh-leaver-engine.test.ts.
+ * How a read interprets a peer that is no longer declared: either it is about to leave, or it is
+ * undeclared. The state's inputs are those of a run that ended before the peer was removed, as
+ * shown in mesh-leaver-engine.test.ts.
  */
 import { expect, test } from "vitest";
 import { observeInterface } from "#components/mesh/kinds/mesh-interface/observe";

@@ -52,7 +52,8 @@ test("a copy of a peer's file does not stay", async () => {
 const part = { access, publicKey: "NEW=", endpoint: "", allowedIps: [], keepaliveSeconds: 0 };
 const nas = { interface: "wg7", peer: "nas", hosts: { gw: part } };
 
-// Broken by: removing the peers of a file with several, which wg refuses as one key, and of which some may be declared.
+// Broken by: removing the peers of a file with several, which wg refuses as one key, and of which
+// some may be declared.
 test.each([
   ["its former key", "PublicKey = OLD=\n", ["set wg7 peer OLD= remove"]],
   ["nobody", "PublicKey = PC=\n[Peer]\nPublicKey = OLD=\n", []],

@@ -1,4 +1,7 @@
-/** How a read interprets a peer's file and wg's output. That the scripts change the peer is shown on machines. */
+/**
+ * How a read interprets a peer's file and wg's output. That the scripts change the peer is shown on
+ * machines.
+ */
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { observePeer } from "#components/mesh/kinds/mesh-peer/kind";
@@ -172,7 +175,8 @@ test.each<[string, Partial<InterfaceFacts>, Partial<typeof declared> | undefined
 ])("peer as read: %s", (_title, changes, expected) => {
   const seen = observePeer("nas", declared, facts(changes));
   if (seen === undefined) return expect(expected).toBe(undefined);
-  // Only differences: for a broken file, the live values are shown, which are the declared ones here.
+  // Only differences: for a broken file, the live values are shown, which are the declared ones
+  // here.
   const differing = Object.fromEntries(
     Object.entries(seen).filter(
       ([name, value]) =>

@@ -83,7 +83,8 @@ test("an IPv6 member is routed as a /128, and its endpoint has brackets", () => 
   expect(endpoint(plan.hosts[0]!.reachableAt, 51999)).toBe("[2001:db8::6]:51999");
 });
 
-// Broken by: routing them on hosts without kube-proxy, or in IPv4, where the default route is enough.
+// Broken by: routing them on hosts without kube-proxy, or in IPv4, where the default route is
+// enough.
 test("only the nodes of an IPv6 cluster route its service network", () => {
   const hosts = [host("gate", 9, ["load-balancer"]), host("node", 10, ["worker"])];
   const ledBy = (serviceNetwork: string) =>

@@ -1,6 +1,6 @@
 /**
- * The provider with the mesh's kinds on a folder in place of a host. How a read interprets it and what a difference
- * means is up to the real kinds; the folder replaces wg, tincd and the scripts.
+ * The provider with the mesh's kinds on a folder in place of a host. How a read interprets it and
+ * what a difference means is up to the real kinds; the folder replaces wg, tincd and the scripts.
  */
 import {
   existsSync,

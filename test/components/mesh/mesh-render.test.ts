@@ -1,4 +1,6 @@
-/** The mesh's files, byte for byte. What wg and tincd make of them is shown on machines (test/lab). */
+/**
+ * The mesh's files, byte for byte. What wg and tincd make of them is shown on machines (test/lab).
+ */
 import { expect, test } from "vitest";
 import { planMesh } from "#components/mesh/plan";
 import { renderTincNode, renderTincPeer, renderTincRoaming } from "#components/mesh/render-tinc";
@@ -63,7 +65,8 @@ test("a dash in a host's name becomes an underscore in tinc's", () => {
   expect(Object.keys(renderTincNode(planMesh(site), member!, "KEY"))).toContain("hosts/a_b_c");
 });
 
-// Broken by: a source address in an IPv6 route, with which Ceph does not find its network on the host.
+// Broken by: a source address in an IPv6 route, with which Ceph does not find its network on the
+// host.
 test("the routes that an interface gets at its start, in IPv4 and IPv6", () => {
   const six = planMesh(
     smallSite({

@@ -1,4 +1,7 @@
-/** How a read interprets a host's routes and rules for the mesh. That the scripts change them is shown on machines. */
+/**
+ * How a read interprets a host's routes and rules for the mesh. That the scripts change them is
+ * shown on machines.
+ */
 import { expect, test } from "vitest";
 import { routedServices, observeRoutes } from "#components/mesh/kinds/mesh-routes/observe";
 import type { MeshRoutesInputs } from "#components/mesh/kinds/mesh-routes/resource";
@@ -150,7 +153,8 @@ test.each([
   expect(differing({ ...of6, atBoot: ["wg0"] }, seen)).toEqual(expected);
 });
 
-// As `ip -6 route show exact` of iproute2 6.1 prints it. Broken by: a node on which services have no route at all.
+// As `ip -6 route show exact` of iproute2 6.1 prints it. Broken by: a node on which services have
+// no route at all.
 test.each([
   ["through the mesh", "fd96::/112 dev wg0 proto static metric 100 pref medium\n", {}],
   ["nowhere", "", { services: "no route" }],
@@ -176,7 +180,8 @@ test.each([
   expect(differing(declared, observeRoutes(declared, said(facts)))).toEqual(expected);
 });
 
-// Broken by: taking a read's description of them, which a refresh keeps in the state, for a network.
+// Broken by: taking a read's description of them, which a refresh keeps in the state, for a
+// network.
 test.each([
   ["fd96::/112", "fd96::/112"],
   ["fd96::/112 through eth0", "fd96::/112"],

@@ -1,4 +1,7 @@
-/** What the script of a host's routes asks `ip` to do. What the kernel makes of that is shown on machines. */
+/**
+ * What the script of a host's routes asks `ip` to do. What the kernel makes of that is shown on
+ * machines.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/mesh/kinds/mesh-routes/kind";
 import { StandInHost } from "../kubernetes/stand-in-host";
@@ -23,7 +26,8 @@ test("a member's address is removed from another interface", async () => {
   expect(host.text("asked")).toBe("address del 10.9.8.2/32 dev lo\n");
 });
 
-// As iproute2 6.1 prints them. Broken by: taking the second line for another route, which `ip` refuses to delete.
+// As iproute2 6.1 prints them. Broken by: taking the second line for another route, which `ip`
+// refuses to delete.
 test("a route with several next hops is removed as one", async () => {
   const host = new StandInHost({
     ip: `case $* in

@@ -21,7 +21,8 @@ async function machine(command: string, state = "enabled") {
   return host;
 }
 
-// Broken by: looking only at the instance's own drop-ins. `systemctl edit wg-quick@.service` changes it as well.
+// Broken by: looking only at the instance's own drop-ins. `systemctl edit wg-quick@.service`
+// changes it as well.
 test.each([
   ["nothing", "ln -s /lib/systemd/system/wg-quick@.service wg-quick@other.service", ""],
   ["a drop-in", `mkdir ${unit}.d; echo >${unit}.d/a.conf`, `${unit}.d/a.conf`],

@@ -58,7 +58,8 @@ test("children of a mesh with both carriers", async () => {
   ]);
 });
 
-// Broken by: routes that do not wait for both ends of their pairs, and so wait for a handshake in vain.
+// Broken by: routes that do not wait for both ends of their pairs, and so wait for a handshake in
+// vain.
 test("a host changes carriers after both ends of each of its pairs know each other", async () => {
   const { resources } = await record(() => void meshOf(withCarriers("wireguard", "tinc")));
   const before = ancestors(resources).get("croft:mesh:MeshRoutes mesh-node1")!;
@@ -68,7 +69,8 @@ test("a host changes carriers after both ends of each of its pairs know each oth
   expect(before.has("croft:mesh:MeshHandover mesh")).toBe(true);
 });
 
-// Broken by: naming one carrier's resources after the other, or replacing the routes when the kind of mesh changes.
+// Broken by: naming one carrier's resources after the other, or replacing the routes when the kind
+// of mesh changes.
 test("migrating from tinc to WireGuard replaces no resource of a carrier that stays", async () => {
   const graph = async (...carriers: Carrier[]) =>
     (await record(() => void meshOf(withCarriers(...carriers)))).resources;
@@ -141,8 +143,8 @@ const apart = (first: Partial<Host> = {}): Site => {
   return smallSite({ hosts: [{ ...gate1!, ...first }, gate2!, ...hidden] });
 };
 
-// Broken by: resources that only the current relay has, since they would have to be deleted on a host that is switched
-// off.
+// Broken by: resources that only the current relay has, since they would have to be deleted on a
+// host that is switched off.
 test("if the relay is declared offline, another host relays, and no resource is added or removed", async () => {
   const graph = (site: Site) => record(() => void meshOf(site));
   const [before, after] = [await graph(apart()), await graph(apart({ state: "offline" }))];
@@ -153,7 +155,8 @@ test("if the relay is declared offline, another host relays, and no resource is 
   });
 });
 
-// Broken by: routing through a relay that does not forward yet, as on a site that only now needs one.
+// Broken by: routing through a relay that does not forward yet, as on a site that only now needs
+// one.
 test("the relay forwards before anybody sends it others' packets", async () => {
   const recording = await record(() => void meshOf(apart()));
   const before = ancestors(recording.resources).get("croft:mesh:MeshPeer mesh-gate1")!;
@@ -181,7 +184,8 @@ test("what connects two hosts behind different routers also waits for their rela
   });
 });
 
-// Broken by: dropping `pulumi.secret` around the derived key, which would print every private key in a preview.
+// Broken by: dropping `pulumi.secret` around the derived key, which would print every private key
+// in a preview.
 test("the only secrets are the interfaces' configurations and that of the laptop", async () => {
   const recording = await record(() => ({ roaming: meshOf(smallSite()).roaming }));
   const mesh = recording.resources.filter((r) => r.parent === "croft:mesh:WireguardMesh mesh");

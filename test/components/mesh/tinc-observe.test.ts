@@ -1,4 +1,7 @@
-/** How a read interprets tinc's files and its daemon. That the scripts change them is shown on machines. */
+/**
+ * How a read interprets tinc's files and its daemon. That the scripts change them is shown on
+ * machines.
+ */
 import { expect, test } from "vitest";
 import { observeNode } from "#components/mesh/kinds/tinc-node/kind";
 import { parseTinc } from "#components/mesh/live/tinc-facts";

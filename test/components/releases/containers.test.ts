@@ -1,6 +1,6 @@
 /**
- * Releases from images, from their inventory fields to the objects that Helm renders. That they run is shown in
- * test/lab/applications/image-releases.test.ts.
+ * Releases from images, from their inventory fields to the objects that Helm renders. That they run
+ * is shown in test/lab/applications/image-releases.test.ts.
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync } from "node:fs";

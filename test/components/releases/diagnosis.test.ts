@@ -1,4 +1,6 @@
-/** What is said about pods that are not ready. That a kubelet reports them so is shown on the lab. */
+/**
+ * What is said about pods that are not ready. That a kubelet reports them so is shown on the lab.
+ */
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
 import type { Pod } from "#components/kubernetes/live/pods/pod";
@@ -171,7 +173,8 @@ test("if the kubelet is replacing a container, its previous log is quoted", asyn
   expect(await logOf(api, podOf("app", exited(1)), "app", [])).toEqual(["before"]);
 });
 
-// Broken by: quoting every pod. The old one may print a secret that has been changed since, which is not masked.
+// Broken by: quoting every pod. The old one may print a secret that has been changed since, which
+// is not masked.
 test("a pod that is being replaced is not examined", async () => {
   const manifest =
     "apiVersion: apps/v1\nkind: Deployment\nmetadata: { name: db }\nspec: { selector: { matchLabels: { app: db } } }";

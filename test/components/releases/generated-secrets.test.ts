@@ -1,4 +1,7 @@
-/** A new seed on existing data. The scripts run in the real shell; test/lab/setup/plain-pulumi has a real database. */
+/**
+ * A new seed on existing data. The scripts run in the real shell; test/lab/setup/plain-pulumi has a
+ * real database.
+ */
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { kind } from "#components/releases/kinds/release-data/kind";

@@ -1,4 +1,7 @@
-/** Which nodes pull which image before a release stops. test/lab/backups/operation-pairs.test.ts has a real containerd. */
+/**
+ * Which nodes pull which image before a release stops. test/lab/backups/operation-pairs.test.ts has
+ * a real containerd.
+ */
 import { expect, test } from "vitest";
 import { planPulls, pullImages } from "#components/releases/upgrade/images";
 import { access } from "../../provider/support/world";

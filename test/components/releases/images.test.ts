@@ -16,7 +16,9 @@ function siteWith(wiki: object, hosts: Record<string, Partial<Host>> = {}, more 
   return { ...site, hosts: site.hosts.map((host) => ({ ...host, ...hosts[host.name] })) };
 }
 
-/** A lock file that has read the images. The tags `amd64` and `arm64` have only that architecture. */
+/**
+ * A lock file that has read the images. The tags `amd64` and `arm64` have only that architecture.
+ */
 function read(site: Site, volumes: readonly string[] = []) {
   const sources = everyArtifact(site);
   const lock = sources.lock

@@ -1,4 +1,7 @@
-/** Containers with a `schedule`. That Kubernetes runs them is shown in test/lab/applications/library-and-jobs.test.ts. */
+/**
+ * Containers with a `schedule`. That Kubernetes runs them is shown in
+ * test/lab/applications/library-and-jobs.test.ts.
+ */
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -77,7 +80,8 @@ describe.runIf(has("helm"))("the chart", () => {
     ]);
   });
 
-  // Broken by: counting the job as a second writer, which takes the guard against two pods from the Deployment.
+  // Broken by: counting the job as a second writer, which takes the guard against two pods from the
+  // Deployment.
   test("it runs beside the container whose volume it shares, which stays as it is", () => {
     const objects = rendered({ programs: { app, job: { ...job, volumes } } });
     expect(objects["CronJob job"]).toHaveProperty(

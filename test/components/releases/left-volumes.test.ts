@@ -1,4 +1,7 @@
-/** Which folders an edit leaves behind, for paths and charts. release-data.test.ts has the claims of images, and the refusals. */
+/**
+ * Which folders an edit leaves behind, for paths and charts. release-data.test.ts has the claims of
+ * images, and the refusals.
+ */
 import { expect, test } from "vitest";
 import { leftVolumes } from "#components/releases/data/left-volumes";
 import { formerMounts } from "#components/migrations/release-data";

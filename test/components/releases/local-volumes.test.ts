@@ -1,4 +1,7 @@
-/** Local volumes: their pods, their folders, and the edits that are refused. test/lab/storage/local-volumes has a real database. */
+/**
+ * Local volumes: their pods, their folders, and the edits that are refused.
+ * test/lab/storage/local-volumes has a real database.
+ */
 import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -19,7 +22,10 @@ const image = "mariadb:11.8";
 const claim = "wiki/wiki-data";
 const nfs = { host: "a", directory: "/srv/home", mountPoint: "/srv/home" };
 
-/** @param where the host of a local volume, or "shared" @param b further fields of that host, or false for a site without it */
+/**
+ * @param where the host of a local volume, or "shared"
+ * @param b further fields of that host, or false for a site without it
+ */
 function inventory(where: string | undefined, more: object = {}, b: object | false = {}) {
   const base = documentOf(`
 site: hut
@@ -36,7 +42,9 @@ kubernetes: { version: v1.36.8, containerd: 2.2.0 }
   return { ...base, nfs, releases: where ? { wiki } : { other: { image } }, ...more };
 }
 
-/** Hosts that each have a folder of their own. @param paths such as "b/wiki/wiki-data/data/table" */
+/**
+ * Hosts that each have a folder of their own. @param paths such as "b/wiki/wiki-data/data/table"
+ */
 function hostsWith(...paths: string[]) {
   const root = mkdtempSync(join(tmpdir(), "croft-local-"));
   onTestFinished(() => rmSync(root, { recursive: true }));
@@ -207,7 +215,8 @@ describe("the folder", () => {
     );
   });
 
-  // Broken by: catching the probe's error, so that the run would start the container on an empty volume.
+  // Broken by: catching the probe's error, so that the run would start the container on an empty
+  // volume.
   test("is not put over a container's files because their host does not answer", async () => {
     const volumes = { "/data": { size: "1Gi", local: true } };
     const live = await guarding(inventory("b"));

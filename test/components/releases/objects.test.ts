@@ -1,6 +1,6 @@
 /**
- * How a release's objects are read from its manifest, and how a difference is described. What the API makes of them is
- * shown by test/plugins/release-objects.
+ * How a release's objects are read from its manifest, and how a difference is described. What the
+ * API makes of them is shown by test/plugins/release-objects.
  */
 import { expect, test } from "vitest";
 import { differingFields } from "#components/kubernetes/live/api/differences";
@@ -123,7 +123,8 @@ test("of a Secret, only the paths are shown, even for annotations", () => {
   });
 });
 
-// Broken by: upgrading first. Helm's patch of an edited Service would be invalid forever ("duplicate nodePort").
+// Broken by: upgrading first. Helm's patch of an edited Service would be invalid forever
+// ("duplicate nodePort").
 test("edited objects are restored before Helm upgrades their release, and a release `after` it waits for both", async () => {
   const [page] = smallSite().releases;
   const site = smallSite({

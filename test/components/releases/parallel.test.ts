@@ -1,4 +1,7 @@
-/** The graph of parallel releases. What the engine makes of it is shown in test/plugins and on the lab. */
+/**
+ * The graph of parallel releases. What the engine makes of it is shown in test/plugins and on the
+ * lab.
+ */
 import { expect, test } from "vitest";
 import { ancestors, difference } from "../../support/graph";
 import { recordingOf, stackDocument } from "../../support/stacks";

@@ -1,4 +1,7 @@
-/** Limits, start order and the settings of a whole pod. That they take effect is shown in test/lab/applications/container-fields.test.ts. */
+/**
+ * Limits, start order and the settings of a whole pod. That they take effect is shown in
+ * test/lab/applications/container-fields.test.ts.
+ */
 import { describe, expect, test } from "vitest";
 import { everyArtifact } from "../../support/artifacts";
 import { has } from "../../support/prerequisites";

@@ -1,6 +1,7 @@
 /**
- * convert.sh with real servers, from PostgreSQL 14 to 18. A mount namespace stands in for each container, so this proves nothing
- * about the pods, for which there is test/lab/upgrades/postgres-upgrade.test.ts.
+ * convert.sh with real servers, from PostgreSQL 14 to 18. A mount namespace stands in for each
+ * container, so this proves nothing about the pods, for which there is
+ * test/lab/upgrades/postgres-upgrade.test.ts.
  */
 import { execFile } from "node:child_process";
 import { chmodSync, existsSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
@@ -21,7 +22,9 @@ needs("root", "namespaces", "postgres");
 const [root, postgres] = [0, 999];
 let pod: string;
 
-/** Runs a shell text as a container of that version would. @returns its output, also in the error */
+/**
+ * Runs a shell text as a container of that version would. @returns its output, also in the error
+ */
 async function run(major: number, user: number, text: string): Promise<string> {
   const enter = `mount --bind "$0" ${pod}/image && mount --bind ${pod}/passwd /etc/passwd && cd / &&
     exec setpriv --reuid ${user} --regid ${user} --clear-groups sh -ec "$1"`;

@@ -1,4 +1,7 @@
-/** The fields of probes. What the kubelet does with them is shown in test/lab/applications/hung-applications.test.ts. */
+/**
+ * The fields of probes. What the kubelet does with them is shown in
+ * test/lab/applications/hung-applications.test.ts.
+ */
 import { expect, test } from "vitest";
 import { renderContextOf } from "#components/releases/artifacts";
 import { planContainers } from "#components/releases/containers/containers";
@@ -30,7 +33,8 @@ test.each([
     }),
 );
 
-// Broken by: a startup probe that gives up, or a restart before the check has failed for the whole time.
+// Broken by: a startup probe that gives up, or a restart before the check has failed for the whole
+// time.
 test.each([
   ["30s", 2],
   ["45s", 3],

@@ -1,4 +1,7 @@
-/** Edits of releases that would cost data. The scripts run in the real shell; test/lab/storage/data-guards has a real database. */
+/**
+ * Edits of releases that would cost data. The scripts run in the real shell;
+ * test/lab/storage/data-guards has a real database.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -27,7 +30,10 @@ function recorded(releases: object, more = {}): Promise<Recording> {
   return recordings.get(key)!;
 }
 
-/** What the kind reports for a change. @param filled claims that have data; undefined if their directory is unavailable */
+/**
+ * What the kind reports for a change.
+ * @param filled claims that have data; undefined if their directory is unavailable
+ */
 async function change(from: object, to: object, filled: string[] | undefined, more = {}) {
   const root = mkdtempSync(join(tmpdir(), "croft-volumes-"));
   onTestFinished(() => rmSync(root, { recursive: true }));

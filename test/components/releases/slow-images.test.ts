@@ -6,7 +6,10 @@ import { CannedApi } from "../kubernetes/canned-api";
 /** Events of one container, each with the seconds since Helm began. */
 type Events = Readonly<Record<string, number>>;
 
-/** Helm fails after 300 s, and each poll takes 100 more. @returns whether it may try again, and when that is known */
+/**
+ * Helm fails after 300 s, and each poll takes 100 more.
+ * @returns whether it may try again, and when that is known
+ */
 async function verdict(events: Events): Promise<[boolean, number]> {
   vi.useFakeTimers({ now: 300_000, toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());

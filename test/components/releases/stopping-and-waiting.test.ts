@@ -1,4 +1,7 @@
-/** How long pods may take to stop, what they wait for before they start, and what `pulumi up` waits for. */
+/**
+ * How long pods may take to stop, what they wait for before they start, and what `pulumi up` waits
+ * for.
+ */
 import { describe, expect, test, vi } from "vitest";
 import { siteStopSeconds } from "#components/kubernetes/plan";
 import { renderKubeletFiles } from "#components/kubernetes/render-kubelet";

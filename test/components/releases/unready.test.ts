@@ -1,6 +1,6 @@
 /**
- * What is reported about the pods that a failed revision waits for. The API's answers are as kubelet and scheduler
- * write them.
+ * What is reported about the pods that a failed revision waits for. The API's answers are as
+ * kubelet and scheduler write them.
  */
 import { expect, test } from "vitest";
 import { unreadyPods } from "#components/releases/kinds/release-objects/unready";

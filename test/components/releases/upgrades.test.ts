@@ -1,4 +1,7 @@
-/** What the preview says about a changed release, and which versions its data count as. A real run is in test/lab/upgrades/application-upgrades. */
+/**
+ * What the preview says about a changed release, and which versions its data count as. A real run
+ * is in test/lab/upgrades/application-upgrades.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -228,7 +231,8 @@ describe("a chart", () => {
   });
 });
 
-// Broken by: a backup of converted data in place of the good one; no backup before the second attempt.
+// Broken by: a backup of converted data in place of the good one; no backup before the second
+// attempt.
 test.each([
   ["settled", "new", "deployed", undefined, {}],
   ["prepared", "old", "not begun", {}, { isHeld: true }],
@@ -270,7 +274,8 @@ test.each([
   },
 );
 
-// Broken by: listing only Deployments. A rollback would then back up the restored data as those of the newer version.
+// Broken by: listing only Deployments. A rollback would then back up the restored data as those of
+// the newer version.
 test.each([
   ["job:2", true, { isHeld: true, hasStarted: false, staysStopped: true }],
   ["job:1", false, { isHeld: false, hasStarted: true, staysStopped: false }],
@@ -294,7 +299,8 @@ test.each([
   });
 });
 
-// Broken by: a backup before its script is on the host; stopping the next release while this one is still being checked.
+// Broken by: a backup before its script is on the host; stopping the next release while this one is
+// still being checked.
 test("an upgrade waits for the backups, and the next release for its check", async () => {
   const both = { ...backups, releases: { wiki: {}, visits: {} } };
   const document = documentWith({ app, db }, {}, { backups: both });

@@ -17,7 +17,8 @@ test.each([
   expect(await ask({ one: { stdout } })).toEqual([{ url: "https://wiki.home.internal", status }]);
 });
 
-// Broken by: the status 0. Before a change, that would exempt the web app from its check, and afterwards blame the change.
+// Broken by: the status 0. Before a change, that would exempt the web app from its check, and
+// afterwards blame the change.
 test("a node that cannot be asked is an error, and says nothing about its web apps", async () => {
   await expect(ask({})).rejects.toThrow("one cannot be reached");
 });

@@ -1,4 +1,7 @@
-/** Runs the built entry point as the command plugin does. The host has no systemd, so stopping a unit is not proved here. */
+/**
+ * Runs the built entry point as the command plugin does. The host has no systemd, so stopping a
+ * unit is not proved here.
+ */
 import * as fs from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, test, vi } from "vitest";

@@ -1,7 +1,8 @@
 /**
- * Scripts under the real engine, on three SSH servers in a chain. Each test goes on where the last has ended. Of a host's
- * own resources there are only its files, and without systemd no script runs as a unit. CROFT_COMMAND_PLUGIN names the
- * binary of the original plugin, to be used in place of the lab's stand-in.
+ * Scripts under the real engine, on three SSH servers in a chain. Each test goes on where the last
+ * has ended. Of a host's own resources there are only its files, and without systemd no script runs
+ * as a unit. CROFT_COMMAND_PLUGIN names the binary of the original plugin, to be used in place of
+ * the lab's stand-in.
  */
 import { execFileSync, spawn } from "node:child_process";
 import * as fs from "node:fs";

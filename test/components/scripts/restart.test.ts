@@ -1,4 +1,7 @@
-/** A unit that a reboot has ended is started again with the same CROFT_WORK. Here, the script ends its shell instead. */
+/**
+ * A unit that a reboot has ended is started again with the same CROFT_WORK. Here, the script ends
+ * its shell instead.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

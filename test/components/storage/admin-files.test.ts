@@ -1,4 +1,6 @@
-/** ceph.conf and admin key of a storage host. That Ceph accepts copied ones is shown on machines. */
+/**
+ * ceph.conf and admin key of a storage host. That Ceph accepts copied ones is shown on machines.
+ */
 import { expect, test } from "vitest";
 import { type Known, describeAdminFiles } from "#components/storage/kinds/ceph-host/admin-files";
 import { kind } from "#components/storage/kinds/ceph-host/kind";
@@ -41,7 +43,8 @@ function ours(monitors: string): string {
   return `; by hand\n[global]\nfsid=${facts.fsid}\nmon host = ${monitors} # all of them\n`;
 }
 
-// Broken by: comparing only the fsid in it; with another monitor's address, nobody finds the cluster.
+// Broken by: comparing only the fsid in it; with another monitor's address, nobody finds the
+// cluster.
 test.each([
   ["correct files", {}, "in place"],
   ["another key", { key: "0" }, "wrong admin key"],
@@ -72,7 +75,8 @@ test("missing files are reported, but not on a host that should have none", () =
   expect(describeAdminFiles({ ...inputs, labels: [] }, bare, known)).toBe("in place");
 });
 
-// Broken by: comparing texts. After a monitor is added or removed, the files of the other hosts change a little later.
+// Broken by: comparing texts. After a monitor is added or removed, the files of the other hosts
+// change a little later.
 test.each([
   ["fewer monitors", ours("10.66.0.12")],
   ["a monitor that has left a host", ours("10.66.0.13,10.66.0.14")],
@@ -106,8 +110,8 @@ test("if the cluster is silent, they are compared with what the orchestrator del
   await expect(read(ours("10.66.0.12"))).rejects.toThrow(SilentError);
 });
 
-// Broken by: leaving it to the orchestrator, which remembers that it has delivered them, or copying what somebody has
-// edited.
+// Broken by: leaving it to the orchestrator, which remembers that it has delivered them, or copying
+// what somebody has edited.
 test("ceph.conf comes from the cluster, and the admin key from a host that can query it, through stdin only", async () => {
   clearClusterCache();
   const stdout = JSON.stringify({ ...documents, configuration: conf });

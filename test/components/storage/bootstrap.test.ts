@@ -1,4 +1,7 @@
-/** Which hosts run a bootstrap, and which are left alone. That cephadm creates a cluster is shown on machines. */
+/**
+ * Which hosts run a bootstrap, and which are left alone. That cephadm creates a cluster is shown on
+ * machines.
+ */
 import { expect, test } from "vitest";
 import { bootstrap } from "#components/storage/kinds/ceph-cluster/bootstrap";
 import type { CephClusterInputs } from "#components/storage/kinds/ceph-cluster/resource";

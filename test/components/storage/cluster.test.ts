@@ -1,4 +1,6 @@
-/** Creating a Ceph cluster where one already exists. That cephadm creates one is shown on machines. */
+/**
+ * Creating a Ceph cluster where one already exists. That cephadm creates one is shown on machines.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/storage/kinds/ceph-cluster/kind";
 import type { CephClusterInputs } from "#components/storage/kinds/ceph-cluster/resource";
@@ -83,7 +85,8 @@ test("another cluster on the hosts is refused and left alone", async () => {
   expect(session.ran).toEqual([]);
 });
 
-// Broken by: checking only whether the orchestrator answers. A paused one answers, but does nothing.
+// Broken by: checking only whether the orchestrator answers. A paused one answers, but does
+// nothing.
 test("an orchestrator that is paused, disabled or has another SSH user is reported and repaired", async () => {
   const off = { backend: "", enabled: false, paused: null, user: null, configuration: false };
   const paused = { ...off, backend: "cephadm", enabled: true, paused: "true" };
@@ -108,7 +111,10 @@ test("an orchestrator that is paused, disabled or has another SSH user is report
   expect((await kind.read(new Standing([]), inputs))?.inputs.orchestrator).toBe("cephadm");
 });
 
-/** Hosts that have the cluster's key, but whose monitors do not answer until their units are started. */
+/**
+ * Hosts that have the cluster's key, but whose monitors do not answer until their units are
+ * started.
+ */
 class Stopped extends Standing {
   override async probe(access: HostAccess, script?: Script) {
     if (this.ran.length > 0) return super.probe(access, script);
@@ -116,7 +122,8 @@ class Stopped extends Standing {
   }
 }
 
-// Broken by: failing the read. If the mesh cuts the monitors off, the run that would repair it could never begin.
+// Broken by: failing the read. If the mesh cuts the monitors off, the run that would repair it
+// could never begin.
 test("if the monitors do not answer, the cluster's resource shows it, and the others are silent", async () => {
   const stopped = new Stopped([]);
   const live = await kind.read(stopped, inputs);
@@ -136,7 +143,8 @@ test("the same applies without a manager", async () => {
   await expect(host.read(alone, declared)).rejects.toThrow(SilentError);
 });
 
-// Broken by: leaving it to the bootstrap. If that ended early, the first host with the label would be waited for in vain.
+// Broken by: leaving it to the bootstrap. If that ended early, the first host with the label would
+// be waited for in vain.
 test.each([
   ["_admin", true],
   ["other", false],

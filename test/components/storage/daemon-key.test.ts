@@ -1,6 +1,6 @@
 /**
- * A daemon's key: whether the monitors know it, and how it is imported again. What they do with it is tested in the
- * lab.
+ * A daemon's key: whether the monitors know it, and how it is imported again. What they do with it
+ * is tested in the lab.
  */
 import { expect, test } from "vitest";
 import { clearClusterCache } from "#components/storage/live/read-cluster";
@@ -21,7 +21,10 @@ test("a key is as made, unknown to the monitors, or has other caps", () => {
   expect(knows({ "osd.1": { caps: {}, key: "" } })).toBe("caps none");
 });
 
-/** The key comes from the host's own files; commands for the monitors go to a session that records them. */
+/**
+ * The key comes from the host's own files; commands for the monitors go to a session that records
+ * them.
+ */
 async function commandsSent(keyring: string): Promise<string[]> {
   clearClusterCache();
   const host = new StandInHost({}, { "ceph/F/osd.1/keyring": keyring });

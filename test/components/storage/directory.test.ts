@@ -1,6 +1,6 @@
 /**
- * A directory of the filesystem, and reading it from a mount that does not answer. `findmnt` is a stand-in, and so is a
- * failing `stat`.
+ * A directory of the filesystem, and reading it from a mount that does not answer. `findmnt` is a
+ * stand-in, and so is a failing `stat`.
  */
 import { spawnSync } from "node:child_process";
 import { chmodSync, mkdirSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -44,7 +44,8 @@ test("a directory that exists, and one that does not", async () => {
   expect(await read("gone")).toBeUndefined();
 });
 
-// Broken by: checking only the owner's number. The mode may lock the pods out, or let everybody write.
+// Broken by: checking only the owner's number. The mode may lock the pods out, or let everybody
+// write.
 test.each([
   [0o755, "as made", 0o755],
   [0o700, "as made", 0o700],
@@ -67,7 +68,8 @@ test("another group is reported besides another owner", async () => {
   expect([live.owner, live.rights]).toEqual([mine, `group ${process.getgid!()}`]);
 });
 
-// Broken by: taking every failure for absence. These are coreutils' messages on a client that was cut off from CephFS.
+// Broken by: taking every failure for absence. These are coreutils' messages on a client that was
+// cut off from CephFS.
 test.each([
   "Permission denied",
   "Stale file handle",

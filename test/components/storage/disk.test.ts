@@ -1,6 +1,6 @@
 /**
- * What is on a disk, reported by the real script for files in place of disks. Partitions and holders need a block
- * device, so the lab's tests cover them.
+ * What is on a disk, reported by the real script for files in place of disks. Partitions and
+ * holders need a block device, so the lab's tests cover them.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, truncateSync, writeFileSync } from "node:fs";
@@ -44,7 +44,8 @@ test("a missing disk is refused", () => {
   expect(diskRefusal(found, "/dev/disk/by-id/a", own)).toBe("/dev/disk/by-id/a does not exist");
 });
 
-// Broken by: a traceback, which would end every preview. Reading the beginning of a process's memory is an I/O error too.
+// Broken by: a traceback, which would end every preview. Reading the beginning of a process's
+// memory is an I/O error too.
 test("a disk that answers with errors is reported", () => {
   const found = inspect("/proc/self/mem");
   expect(found).toMatchObject({ holds: "unreadable", error: "Input/output error" });

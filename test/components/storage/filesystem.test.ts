@@ -77,7 +77,8 @@ const dataPool = (changes: object) => {
   return { osdDump: { ...documents.osdDump, pools } };
 };
 
-// Broken by: reading only sizes. Without its mark, clients may list the files in a pool but not read or write them.
+// Broken by: reading only sizes. Without its mark, clients may list the files in a pool but not
+// read or write them.
 test("settings of a pool that somebody has changed are reported and reverted", async () => {
   expect((await read({})).settings).toEqual({});
   const changed = dataPool({
@@ -105,7 +106,8 @@ test("settings of a pool that somebody has changed are reported and reverted", a
   ]);
 });
 
-// Broken by: creating an empty pool of that name. The filesystem would keep the renamed one, which nothing manages.
+// Broken by: creating an empty pool of that name. The filesystem would keep the renamed one, which
+// nothing manages.
 test("a renamed pool gets its name back", async () => {
   const changed = dataPool({ pool_name: "evil" });
   expect(Object.keys((await read(changed)).pools)).toEqual(["evil", "cephfs.home.meta"]);
@@ -127,8 +129,8 @@ test("a renamed filesystem gets its name back", () => {
   ]);
 });
 
-// Broken by: refusing, which ends the run. The files in the pools would be out of reach until somebody knew the
-// commands.
+// Broken by: refusing, which ends the run. The files in the pools would be out of reach until
+// somebody knew the commands.
 test("a filesystem that was removed while its pools remain is recreated from them", () => {
   const orders = filesystemCommands(wanted, { ...facts, filesystems: [] });
   expect(orders.map(({ command, accept }) => [command.prefix, accept])).toEqual([["fs new", [22]]]);

@@ -5,7 +5,8 @@ import { FakeSession } from "../kubernetes/fake-session";
 import { facts, text } from "./golden-cluster";
 import { osdInputs } from "./osd-inputs";
 
-// Broken by: leaving the monitor of a host that died and returned, which the orchestrator then counts as running.
+// Broken by: leaving the monitor of a host that died and returned, which the orchestrator then
+// counts as running.
 test.each([
   ["a host that is new to the cluster is cleared", "returned", 1],
   ["a host of the cluster keeps its daemons", facts.hosts[0]!.name, 0],

@@ -1,4 +1,6 @@
-/** A real cluster's documents, and parts of them after changes by hand: golden/storage/SOURCES.md. */
+/**
+ * A real cluster's documents, and parts of them after changes by hand: golden/storage/SOURCES.md.
+ */
 import type { TreeNode } from "#components/storage/live/crush";
 import { parseFacts } from "#components/storage/live/parse-facts";
 import { golden } from "../../support/golden";

@@ -1,4 +1,7 @@
-/** The user of Ceph's image, made by the real `useradd` in a folder. Ubuntu's `install`, which needs it, is not run. */
+/**
+ * The user of Ceph's image, made by the real `useradd` in a folder. Ubuntu's `install`, which needs
+ * it, is not run.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/storage/kinds/ceph-image/kind";
 import { settled } from "#components/storage/live/settled";

@@ -68,7 +68,8 @@ test("an orchestrator that has crashed over a leaving host is distinguished from
   expect(over({})).toBe(false);
 });
 
-// Broken by: going on after an error. Daemons that could not be removed would run on without their data.
+// Broken by: going on after an error. Daemons that could not be removed would run on without their
+// data.
 test("a host keeps its daemons' data if cephadm cannot remove the daemons", async () => {
   const host = new StandInHost(
     { cephadm: "echo no podman >&2; exit 1" },

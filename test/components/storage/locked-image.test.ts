@@ -1,4 +1,7 @@
-/** cephadm deploys the tag that names the locked image on each host. That it obeys is shown in test/lab/setup/first-up. */
+/**
+ * cephadm deploys the tag that names the locked image on each host. That it obeys is shown in
+ * test/lab/setup/first-up.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/storage/kinds/ceph-cluster/kind";
 import type { CephClusterInputs } from "#components/storage/kinds/ceph-cluster/resource";
@@ -34,7 +37,10 @@ const images = (bySection: Readonly<Record<string, string>>) => ({
   })),
 });
 
-/** A cluster with these parts in its documents, and with the others once it has been told to upgrade. */
+/**
+ * A cluster with these parts in its documents, and with the others once it has been told to
+ * upgrade.
+ */
 class Cluster extends FakeSession {
   constructor(
     private readonly before: object,
@@ -72,7 +78,8 @@ test.each([
   expect((await kind.read(new Cluster(images(settings)), declared))?.inputs.image).toBe(image),
 );
 
-// Broken by: setting the tag first, which cephadm would convert again; or by an upgrade, which restarts every daemon.
+// Broken by: setting the tag first, which cephadm would convert again; or by an upgrade, which
+// restarts every daemon.
 test("a cluster whose tag was converted stops converting, then gets the tag back, and nothing else", async () =>
   expect(await commandsOf(new Cluster(images({ global: converted, mgr: converted })))).toEqual([
     "config set mgr mgr/cephadm/use_repo_digest false",
@@ -80,7 +87,8 @@ test("a cluster whose tag was converted stops converting, then gets the tag back
     `config set global container_image ${tag}`,
   ]));
 
-// Broken by: declaring the image as one of the options. A daemon that is deployed meanwhile would be upgraded out of order.
+// Broken by: declaring the image as one of the options. A daemon that is deployed meanwhile would
+// be upgraded out of order.
 test.each([
   ["has not begun", { ...images({ global: converted }) }],
   [
@@ -101,7 +109,8 @@ test.each([
   ]);
 });
 
-// cephadm converts the tag as soon as it has a host, and podman pulls a tag that a host lacks. This site has a tiebreaker.
+// cephadm converts the tag as soon as it has a host, and podman pulls a tag that a host lacks. This
+// site has a tiebreaker.
 test("every host has the tag before the cluster changes, and none joins before the conversion is off", async () => {
   const { resources, lookUp } = await recordingOf(stackDocument("towers"));
   const before = ancestors(resources);

@@ -1,4 +1,7 @@
-/** Where the monitors are, and which of them may lead. test/lab/storage/two-storage-hosts shows what that is good for. */
+/**
+ * Where the monitors are, and which of them may lead. test/lab/storage/two-storage-hosts shows what
+ * that is good for.
+ */
 import { expect, test } from "vitest";
 import { electionCommands } from "#components/storage/kinds/ceph-service/reconfiguration";
 import { planStorage } from "#components/storage/plan";

@@ -1,4 +1,7 @@
-/** A read-only mount. `findmnt` and `mount` are stand-ins: whether a driver obeys is shown on machines. */
+/**
+ * A read-only mount. `findmnt` and `mount` are stand-ins: whether a driver obeys is shown on
+ * machines.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -42,7 +45,8 @@ test.each([
   expect(facts["mounted"]).toBe(mounted);
 });
 
-// Broken by: the kernel's driver wherever it exists, which can block a host that is short of memory.
+// Broken by: the kernel's driver wherever it exists, which can block a host that is short of
+// memory.
 test("beside an OSD, the driver is ceph-fuse", async () => {
   const osd = { "ceph/1-2-3-4-5/osd.0/unit.run": "" };
   const drivers = [osd, {}].map(async (files) => {

@@ -1,4 +1,7 @@
-/** Users of the object storage. That a client can work with their keys is shown in test/lab/storage/object-storage. */
+/**
+ * Users of the object storage. That a client can work with their keys is shown in
+ * test/lab/storage/object-storage.
+ */
 import { expect, test } from "vitest";
 import { objectKeys } from "#components/storage/keys";
 import { kind as users } from "#components/storage/kinds/ceph-object-user/kind";
@@ -11,7 +14,8 @@ import { needs } from "../../support/prerequisites";
 needs("python");
 
 /**
- * Keeps users as files, and refuses to remove one with buckets. Messages and exit codes are those of `radosgw-admin` 18.2.7.
+ * Keeps users as files, and refuses to remove one with buckets. Messages and exit codes are those
+ * of `radosgw-admin` 18.2.7.
  */
 const podman = `
 if [ "$1" = ps ]; then echo ceph-1-2-3-4-5-rgw-objects-node1-aaaaaa; exit; fi

@@ -1,4 +1,7 @@
-/** Object storage: where its gateways are, and its pools. That Ceph accepts the commands is shown in test/lab/storage/object-storage. */
+/**
+ * Object storage: where its gateways are, and its pools. That Ceph accepts the commands is shown in
+ * test/lab/storage/object-storage.
+ */
 import { expect, test } from "vitest";
 import { planHost } from "#components/host/plan";
 import { planListeners } from "#components/loadbalancer/plan";
@@ -81,7 +84,8 @@ test.each<[string, Site, string]>([
   ],
 ])("S3 clients are given %s", (_, site, url) => expect(objectsUrl(site)).toBe(url));
 
-// The expected text is what `ceph orch ls --export` makes of it: RGWSpec.to_json leaves out what is not set.
+// The expected text is what `ceph orch ls --export` makes of it: RGWSpec.to_json leaves out what is
+// not set.
 test("the gateways' specification, also as a later version prints it", () => {
   const text = renderSpecification({ service: "rgw.objects", hosts: ["nas1"], port: 7480 });
   expect(text).toBe(

@@ -1,4 +1,7 @@
-/** A storage host that is declared offline: the cluster counts on its return until it leaves the inventory. */
+/**
+ * A storage host that is declared offline: the cluster counts on its return until it leaves the
+ * inventory.
+ */
 import { expect, test, vi } from "vitest";
 import type { HostAccess } from "#provider/access";
 import { clearClusterCache } from "#components/storage/live/read-cluster";
@@ -54,7 +57,8 @@ const monitors = (...hosts: string[]) => ({
   hosts,
 });
 
-// Broken by: comparing with the running daemons alone. Every `up` would wait for a host that its owner has declared off.
+// Broken by: comparing with the running daemons alone. Every `up` would wait for a host that its
+// owner has declared off.
 test("a service does not miss its daemon on an offline host", async () => {
   const declared = monitors("node1", "node2", "node3");
   const live = await serviceKind.read(new Storage(), declared);
@@ -62,8 +66,8 @@ test("a service does not miss its daemon on an offline host", async () => {
   await serviceKind.update(new Storage(), declared, declared, ["specification"]);
 });
 
-// Broken by: leaving a dead monitor in the list. It counts towards the majority, so removing the next one would break the
-// quorum.
+// Broken by: leaving a dead monitor in the list. It counts towards the majority, so removing the
+// next one would break the quorum.
 test("a dead monitor is removed from the list once it is no longer declared", () => {
   const configuration = "[global]\n\tmon_host = 10.66.0.11 10.66.0.12 10.66.0.13\n";
   const now = { ...facts, configuration, quorum: ["node1", "node2"] };
@@ -99,7 +103,8 @@ test("a dead host leaves the cluster together with its OSDs", async () => {
   ]);
 });
 
-// Broken by: judging by one read, which may fall into the restart of OSDs that follows a change of the monitors.
+// Broken by: judging by one read, which may fall into the restart of OSDs that follows a change of
+// the monitors.
 test("the removal of a dead host waits for an OSD that is restarting", async () => {
   let reads = 0;
   class Restarting extends Storage {
@@ -117,7 +122,10 @@ test("the removal of a dead host waits for an OSD that is restarting", async () 
   expect(session.commands()).toContainEqual(expect.objectContaining({ prefix: "osd purge" }));
 });
 
-/** The cluster after its monitor map changed at noon, by when osd.0 was last configured and whether it is up. */
+/**
+ * The cluster after its monitor map changed at noon, by when osd.0 was last configured and whether
+ * it is up.
+ */
 function stageOf(configured: string, up: number): string {
   const at = (time: string) => `2026-01-01T${time}:00.123456Z`;
   return JSON.stringify({
@@ -151,7 +159,8 @@ test.each([
   expect(stages).toEqual([]);
 });
 
-// Broken by: trusting the inventory alone, which may call a host offline that only the workstation cannot reach.
+// Broken by: trusting the inventory alone, which may call a host offline that only the workstation
+// cannot reach.
 test("a host is not purged while it is running or its copies are needed", () => {
   expect(purgeRefusal(facts, "node3")).toContain("its osd.2 is running");
   const osds = facts.osds.map((osd) => ({ ...osd, up: osd.id !== 2 }));
@@ -161,8 +170,8 @@ test("a host is not purged while it is running or its copies are needed", () => 
   expect(purgeRefusal({ ...facts, osds: [] }, "node3")).toBeUndefined();
 });
 
-// Broken by: treating what no manager can report as missing. The host was wiped, with its monitor still in the quorum, and a
-// service stayed.
+// Broken by: treating what no manager can report as missing. The host was wiped, with its monitor
+// still in the quorum, and a service stayed.
 test("during a manager failover, nothing is mistaken for removed", async () => {
   let reads = 0;
   class Changing extends Storage {

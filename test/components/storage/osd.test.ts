@@ -1,4 +1,6 @@
-/** Which disks a preview refuses. That Ceph creates an OSD on an accepted one is shown on machines. */
+/**
+ * Which disks a preview refuses. That Ceph creates an OSD on an accepted one is shown on machines.
+ */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import type { HostAccess } from "#provider/access";
@@ -89,7 +91,8 @@ const reduced = JSON.stringify({
   },
 });
 
-// Broken by: waiting first until no OSD is down, which this one will stay, or leaving it to the orchestrator to mark it out.
+// Broken by: waiting first until no OSD is down, which this one will stay, or leaving it to the
+// orchestrator to mark it out.
 test("an OSD whose disk has failed is removed at once, and the disk is left alone", async () => {
   const session = new Storage({ holds: "missing" }, 0, reduced);
   await begun(session, kind.delete(session, { ...inputs, uuid: known, erase: true }), 1);
@@ -99,8 +102,8 @@ test("an OSD whose disk has failed is removed at once, and the disk is left alon
   ]);
 });
 
-// Broken by: leaving it there, or leaving it to the orchestrator, which does not know the daemons of a new host. The new
-// OSD gets the same number, and would be assigned to the old daemon.
+// Broken by: leaving it there, or leaving it to the orchestrator, which does not know the daemons
+// of a new host. The new OSD gets the same number, and would be assigned to the old daemon.
 test.each([
   ["there is one", "osd.1\n", [["orch daemon rm", ["osd.1"]]]],
   ["there is none", "", []],
@@ -116,7 +119,8 @@ test.each([
   expect(removed?.script.vars?.["names"] ?? "").toBe(leftovers.trim());
 });
 
-// Broken by: the plain command, for which Ceph 20 stores a service that takes empty disks by itself.
+// Broken by: the plain command, for which Ceph 20 stores a service that takes empty disks by
+// itself.
 test("Ceph 20 adds an OSD under an unmanaged service, which does not stay", () => {
   const on = (version: string) => addCommands("a", "/dev/sdx", { versions: { [version]: 1 } });
   expect(on("18.2.7")).toMatchObject([{ command: { svc_arg: "a:data_devices=/dev/sdx" } }]);

@@ -1,4 +1,7 @@
-/** The order in which hosts get a mount with Croft's options of ceph-fuse. test/lab/upgrades/moving-databases runs it on real hosts. */
+/**
+ * The order in which hosts get a mount with Croft's options of ceph-fuse.
+ * test/lab/upgrades/moving-databases runs it on real hosts.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/storage/kinds/ceph-remount/kind";
 import { renderClientFiles } from "#components/storage/render";

@@ -1,4 +1,7 @@
-/** Regaining access to a cluster that answers no host. `cephadm`, which queries a monitor, is a stand-in. */
+/**
+ * Regaining access to a cluster that answers no host. `cephadm`, which queries a monitor, is a
+ * stand-in.
+ */
 import { expect, test } from "vitest";
 import type { HostAccess } from "#provider/access";
 import { clearClusterCache } from "#components/storage/live/read-cluster";

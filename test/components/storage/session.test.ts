@@ -1,4 +1,7 @@
-/** The script that reads a cluster, with a stand-in for Ceph's library. What the real one answers is in facts.test. */
+/**
+ * The script that reads a cluster, with a stand-in for Ceph's library. What the real one answers is
+ * in facts.test.
+ */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -91,7 +94,8 @@ test("a cluster that answers", () => {
   });
 });
 
-// Broken by: taking a disabled orchestrator for one without services, which a preview would promise to create again.
+// Broken by: taking a disabled orchestrator for one without services, which a preview would promise
+// to create again.
 test("the hosts and services of a disabled orchestrator are read from the monitors", () => {
   const { status, stdout } = readWith({ off: "config dump" });
   expect(status).toBe(0);
@@ -101,7 +105,8 @@ test("the hosts and services of a disabled orchestrator are read from the monito
   expect(parsed.hosts).toEqual([{ hostname: "a", addr: "10.9.8.7", labels: ["x"], status: "" }]);
 });
 
-// Broken by: asking the monitor of a bootstrap that failed. Its key is there, but the cluster was never completed.
+// Broken by: asking the monitor of a bootstrap that failed. Its key is there, but the cluster was
+// never completed.
 test("an unfinished bootstrap is no cluster, unless there are OSDs", () => {
   const record = join(folder, "croft/ceph");
   mkdirSync(record, { recursive: true });
@@ -159,7 +164,8 @@ test("if the monitors stop answering, the read ends and names the command withou
   expect(seconds).toBeLessThan(20);
 });
 
-// Broken by: taking a failed command for a missing object, which a preview would promise to create again.
+// Broken by: taking a failed command for a missing object, which a preview would promise to create
+// again.
 test("a command that fails counts as unanswered", () => {
   const { status, stderr } = readWith({ fails: "mon fs dump" });
   expect({ status, stderr: stderr.trim() }).toEqual({
@@ -168,7 +174,8 @@ test("a command that fails counts as unanswered", () => {
   });
 });
 
-// Broken by: a command that fails while a monitor joins, which sometimes fails the bring-up of a cluster.
+// Broken by: a command that fails while a monitor joins, which sometimes fails the bring-up of a
+// cluster.
 test("a command waits for an election to end, and a read reports it at once", () => {
   const order = JSON.stringify([{ to: "mon", command: { prefix: "osd in" } }]);
   expect(play(EXECUTE, { refuses: 2 }, order).status).toBe(0);
@@ -178,7 +185,8 @@ test("a command waits for an election to end, and a read reports it at once", ()
   });
 });
 
-// Broken by: trusting the status. The orchestrator also reports success for a host that it has not scanned yet.
+// Broken by: trusting the status. The orchestrator also reports success for a host that it has not
+// scanned yet.
 test("an answer without the text that confirms the change is a failure", () => {
   const order = (doneText: string) =>
     JSON.stringify([{ to: "mgr", command: { prefix: "orch daemon add osd" }, doneText }]);

@@ -1,4 +1,6 @@
-/** What somebody has set on a cluster by hand: flags of its OSD map, and options of single daemons. */
+/**
+ * What somebody has set on a cluster by hand: flags of its OSD map, and options of single daemons.
+ */
 import { expect, test } from "vitest";
 import { flagCommands, maintenanceFlags } from "#components/storage/kinds/ceph-cluster/settings";
 import { ownTargets } from "#components/storage/kinds/ceph-host/kind";

@@ -51,8 +51,8 @@ class Storage extends FakeSession {
   }
 }
 
-// Broken by: the orchestrator's `orch start`, which fails for a masked daemon, or waiting until the orchestrator itself
-// notices the missing daemon, which takes up to ten minutes.
+// Broken by: the orchestrator's `orch start`, which fails for a masked daemon, or waiting until the
+// orchestrator itself notices the missing daemon, which takes up to ten minutes.
 test("a service's daemons are started on the hosts that lack them", async () => {
   const session = new Storage();
   const hosts = ["node1", "node2"];

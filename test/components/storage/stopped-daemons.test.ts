@@ -1,4 +1,6 @@
-/** Daemons that do not run, and what becomes of them. `systemctl` and `journalctl` are stand-ins. */
+/**
+ * Daemons that do not run, and what becomes of them. `systemctl` and `journalctl` are stand-ins.
+ */
 import { expect, test } from "vitest";
 import type { HostAccess } from "#provider/access";
 import { until } from "#components/storage/live/commands";
@@ -23,7 +25,8 @@ const hostWith = (state: string, logs = log) =>
   );
 const needed = [{ on: [access("node3")], daemons: "mon.*" }];
 
-// Broken by: the last line, which is the consequence; or a line of a daemon that has been restarted by hand since.
+// Broken by: the last line, which is the consequence; or a line of a daemon that has been restarted
+// by hand since.
 test.each([
   ["failed", log, [`node3: mon.node3 is not running: ${corruption}`], true],
   ["activating", log, [`node3: mon.node3 is not running: ${corruption}`], false],

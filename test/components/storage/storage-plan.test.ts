@@ -1,4 +1,7 @@
-/** A site's storage, and the files that Ceph and podman get. That Ceph accepts them is shown by the lab's tests. */
+/**
+ * A site's storage, and the files that Ceph and podman get. That Ceph accepts them is shown by the
+ * lab's tests.
+ */
 import { readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parseAllDocuments } from "yaml";
@@ -69,8 +72,8 @@ test.each([
   expect([plan?.copies, plan?.minimumCopies]).toEqual([replicas, minimum]);
 });
 
-// Broken by: omitting these options on a site with one storage host: Ceph refuses to create its filesystem, and never
-// gets healthy.
+// Broken by: omitting these options on a site with one storage host: Ceph refuses to create its
+// filesystem, and never gets healthy.
 test("pools with a single copy are allowed only where that is declared", () => {
   const optionsOf = (replicas: number) => {
     const site = siteOf(3);
@@ -84,21 +87,24 @@ test("pools with a single copy are allowed only where that is declared", () => {
   expect(options).not.toMatch(/size_one|no_redundancy/);
 });
 
-// Broken by: Ceph's default, with which the only other host cannot report a dead one, and its data stay blocked.
+// Broken by: Ceph's default, with which the only other host cannot report a dead one, and its data
+// stay blocked.
 test("with fewer than three storage hosts, one is enough to report a dead one", () => {
   const reporters = (hosts: number) =>
     planStorage(siteOf(hosts))?.config["mon/mon_osd_min_down_reporters"];
   expect([1, 2, 3].map(reporters)).toEqual(["1", "1", undefined]);
 });
 
-// Broken by: a shorter wait, which ends before the kernel's driver has left a dead monitor, and evicts healthy hosts.
+// Broken by: a shorter wait, which ends before the kernel's driver has left a dead monitor, and
+// evicts healthy hosts.
 test("a new metadata server waits 20 seconds for mounts, where there is a second one", () => {
   const timeout = (hosts: number) =>
     planStorage(siteOf(hosts))?.config["mds/mds_reconnect_timeout"];
   expect([1, 2, 3].map(timeout)).toEqual([undefined, "20.000000", "20.000000"]);
 });
 
-// Broken by: Ceph's default, with which a moved database needs five seconds for each file to start on another host.
+// Broken by: Ceph's default, with which a moved database needs five seconds for each file to start
+// on another host.
 test("the metadata server flushes its journal every 50 ms", () =>
   expect(planStorage(siteOf(1))?.config["mds/mds_tick_interval"]).toBe("0.050000"));
 

@@ -1,4 +1,6 @@
-/** The storage layer of the lab's graph. What the resources do on hosts is tested with their kinds. */
+/**
+ * The storage layer of the lab's graph. What the resources do on hosts is tested with their kinds.
+ */
 import { expect, test } from "vitest";
 import { ancestors, difference } from "../../support/graph";
 import type { Recorded } from "../../support/record";
@@ -48,7 +50,8 @@ test("children of the lab's storage", async () => {
   );
 });
 
-// Broken by: one key for all peers, which could not be revoked for a single one, or an output that shows it.
+// Broken by: one key for all peers, which could not be revoked for a single one, or an output that
+// shows it.
 test("a roaming peer that mounts the filesystem has its own Ceph client", async () => {
   const { storage, ...rest } = stackDocument("lab");
   const filesystem = { ...(storage as { filesystem: object }).filesystem, peers: ["laptop"] };
@@ -82,8 +85,8 @@ test("no two storage hosts are added or removed at once", async () => {
     for (const earlier of joined.slice(0, i)) expect(before.get(host)).toContain(earlier);
 });
 
-// Broken by: leaving these edges to the cluster, which stays when one host leaves. The engine would then remove the
-// orchestrator's key and cephadm first.
+// Broken by: leaving these edges to the cluster, which stays when one host leaves. The engine would
+// then remove the orchestrator's key and cephadm first.
 test("what a storage host needs outlasts its membership", async () => {
   const host = (await labGraph()).find(
     (r) => r.type === "croft:storage:CephHost" && r.name === "storage-node3",
@@ -162,7 +165,8 @@ test("one more worker adds its own mount and changes no other host's", async () 
   expect(found).toEqual({
     added: ["croft:storage:CephMount storage-home-node4"],
     removed: [],
-    // Any host that mounts the filesystem can create a directory. Which hosts do is never shown as a difference.
+    // Any host that mounts the filesystem can create a directory. Which hosts do is never shown as
+    // a difference.
     changed: {
       "croft:storage:CephDirectory storage-home-visits": ["members"],
       "croft:storage:CephRemount storage-home": ["hosts[3]", "nodes"],

@@ -1,4 +1,6 @@
-/** Texts and commands of the storage kinds, all pure. What hosts do with them is tested in the lab. */
+/**
+ * Texts and commands of the storage kinds, all pure. What hosts do with them is tested in the lab.
+ */
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
 import { renderSettings } from "#components/storage/kinds/ceph-cluster/bootstrap";
@@ -55,7 +57,8 @@ test("an option that overrides a declared one is removed", () => {
   ]);
 });
 
-// Broken by: leaving the managers' pool at its original number of copies, which would keep every host from leaving.
+// Broken by: leaving the managers' pool at its original number of copies, which would keep every
+// host from leaving.
 test("the managers' pool follows the defaults", () => {
   const config = { "global/osd_pool_default_size": "2", "global/osd_pool_default_min_size": "1" };
   const pool = { ...facts.pools.find(({ name }) => name === ".mgr")!, minSize: 1 };
@@ -74,7 +77,8 @@ test("the initial settings are the global ones", () => {
   );
 });
 
-// Broken by: passing them to the bootstrap. With fewer replicas, the first manager would warn of too few OSDs.
+// Broken by: passing them to the bootstrap. With fewer replicas, the first manager would warn of
+// too few OSDs.
 test("the defaults of pools are not in the bootstrap's file", () =>
   expect(renderSettings({ "global/osd_pool_default_size": "3" })).toBe("[global]\n"));
 
@@ -118,7 +122,8 @@ test("the files of a mount, with IPv6 in brackets", () => {
 test.each(["kernel", "fuse"] as const)("the unit for the %s driver holds no secret", (driver) => {
   const unit = renderUnit(driver, mount);
   expect(unit).not.toContain("QUJD");
-  // Never "always": a mount that restores itself between a preview and its update would contradict the preview.
+  // Never "always": a mount that restores itself between a preview and its update would contradict
+  // the preview.
   expect(unit).toContain("\nRestart=on-failure\n");
   expect(unit).toContain("/srv/shared\n");
 });
@@ -160,7 +165,8 @@ test("only a single copy needs a confirmation", () => {
   ]);
 });
 
-// Broken by: restoring the mount and reporting success. Pods on the old mount hang until somebody restarts them.
+// Broken by: restoring the mount and reporting success. Pods on the old mount hang until somebody
+// restarts them.
 test("pods with a stale mount are named once, and only if the filesystem is mounted", () => {
   const lost = "web/b\nweb/a\nweb/b\n";
   expect(describePods({ mounted: "yes", lost })).toBe("stale mount in web/a, web/b");

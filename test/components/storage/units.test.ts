@@ -35,7 +35,10 @@ const files = {
   "ceph-log/F/ceph.log": "",
 };
 
-/** Reports these states for these units and "enabled" for all others, and records every other command. */
+/**
+ * Reports these states for these units and "enabled" for all others, and records every other
+ * command.
+ */
 const hostWith = (
   states: Readonly<Record<string, string>>,
   more: Record<string, string> = files,
@@ -78,7 +81,8 @@ test("all units are enabled, the masked ones after unmasking", async () => {
   );
 });
 
-// Broken by: ignoring units without a state. After a boot none would run, and cephadm does not recreate their file.
+// Broken by: ignoring units without a state. After a boot none would run, and cephadm does not
+// recreate their file.
 test("units without a file are named, and nothing is enabled until they have one", async () => {
   const host = hostWith({ "ceph.target": "disabled" });
   await host.run(access("a"), { text: "rm /etc/systemd/system/ceph-*@.service" });
@@ -110,7 +114,8 @@ test("a log of cephadm that all users can read is named and hidden", async () =>
   expect(await described(host)).toBe("enabled");
 });
 
-// Broken by: assuming that an enabled unit will start. A drop-in may prevent that, or start something else.
+// Broken by: assuming that an enabled unit will start. A drop-in may prevent that, or start
+// something else.
 test("drop-ins for one daemon or for all are undeclared, and are removed", async () => {
   const drops = ["ceph-F@osd.0.service.d/own.conf", "ceph-F@.service.d/all.conf"];
   const dropped = Object.fromEntries(drops.map((path) => [`systemd/${path}`, "x"]));
@@ -122,7 +127,8 @@ test("drop-ins for one daemon or for all are undeclared, and are removed", async
   expect(await described(host)).toBe("enabled");
 });
 
-// Broken by: checking only units. A running daemon needs none of these files, but it would not start after a boot.
+// Broken by: checking only units. A running daemon needs none of these files, but it would not
+// start after a boot.
 test("missing and empty files of a daemon are named, and each such daemon has to be redeployed", async () => {
   const host = hostWith({});
   const folder = "/var/lib/ceph/F";
@@ -148,7 +154,8 @@ test("a daemon with missing files is redeployed, and then all units are enabled"
   expect(last!.script).toEqual(first!.script);
 });
 
-// Broken by: taking the last daemon. The orchestrator cannot redeploy one without a key, and `up` failed for ever.
+// Broken by: taking the last daemon. The orchestrator cannot redeploy one without a key, and `up`
+// failed for ever.
 test.each([
   [" mon.node1 osd.0", ["osd.0"]],
   [" mon.node1 osd.9", ["mon.node1"]],
@@ -162,7 +169,8 @@ test.each([
   expect(redeployed(session)).toEqual(wanted);
 });
 
-// Broken by: waiting for another daemon than the redeployed one, or not waiting until it has its files.
+// Broken by: waiting for another daemon than the redeployed one, or not waiting until it has its
+// files.
 test("only the redeployed daemon is waited for", async () => {
   const systemctl = `echo "$*" >>"$host/orders"; echo @4102444800`;
   const host = new StandInHost({ systemctl, sleep: ":" }, files);
@@ -176,7 +184,8 @@ test("only the redeployed daemon is waited for", async () => {
   );
 });
 
-// Broken by: a service that somebody has set to unmanaged. The orchestrator ignores its daemons, and `up` failed for ever.
+// Broken by: a service that somebody has set to unmanaged. The orchestrator ignores its daemons,
+// and `up` failed for ever.
 test.each([
   ["mgr.node1.abcdef", ["mgr"]],
   ["mds.home.node1.abcdef", ["mds.home"]],
@@ -206,8 +215,8 @@ test("several daemons are redeployed one after another", async () => {
   expect(session.ran).toHaveLength(6);
 });
 
-// Broken by: ending as soon as the files exist. The orchestrator restarts the daemon after that, and the next read
-// would miss it.
+// Broken by: ending as soon as the files exist. The orchestrator restarts the daemon after that,
+// and the next read would miss it.
 test("a redeployed daemon is up again before the host is done", async () => {
   const withOsd = (up: 0 | 1) => {
     const { osds } = documents.osdDump;
@@ -231,7 +240,8 @@ test("a redeployed daemon is up again before the host is done", async () => {
   expect(downs).toBeLessThan(0);
 });
 
-// Broken by: showing a second difference for what `ceph orch host maintenance enter` does by itself.
+// Broken by: showing a second difference for what `ceph orch host maintenance enter` does by
+// itself.
 test("disabled units show in the host's resource, but not during maintenance", async () => {
   const inputs = {
     access: access("node1"),

@@ -1,4 +1,7 @@
-/** Upgrades of a cluster, as far as Croft's part goes. That cephadm's own works is shown on machines. */
+/**
+ * Upgrades of a cluster, as far as Croft's part goes. That cephadm's own works is shown on
+ * machines.
+ */
 import { expect, test } from "vitest";
 import { clearClusterCache } from "#components/storage/live/read-cluster";
 import { kind } from "#components/storage/kinds/ceph-cluster/kind";
@@ -28,7 +31,8 @@ test("upgrades that cephadm would refuse", () => {
   expect(refusals(["20.2.4", "18.2.7"], "20.2.4")).toEqual([]);
   // Broken by: comparing text, in which 18.2.10 comes before 18.2.7.
   expect(refusals(["18.2.7"], "18.2.10")).toEqual([]);
-  // Broken by: advising an upgrade to the declared version, which would harm a cluster that was upgraded by hand.
+  // Broken by: advising an upgrade to the declared version, which would harm a cluster that was
+  // upgraded by hand.
   expect(refusals(["20.2.4"], "18.2.7")).toEqual([
     "the daemons run Ceph 20.2.4, which cannot go back to 18.2.7; write 20.2.4 as storage.version",
   ]);
@@ -43,7 +47,8 @@ test("upgrades that cephadm would refuse", () => {
   ]);
 });
 
-// Broken by: checking only the members. cephadm also upgrades a host that is about to leave, and that lacks the image.
+// Broken by: checking only the members. cephadm also upgrades a host that is about to leave, and
+// that lacks the image.
 test("an upgrade is refused in the run in which a host leaves", async () => {
   const refused = (upgrade: object | null, version = "20.2.4") => {
     clearClusterCache();
@@ -90,7 +95,8 @@ test("a changed version, and one that an interrupted run has left half-way, is g
   }
 });
 
-// Broken by: taking the error of a resumed upgrade for a new one, so that it can never be followed to its end.
+// Broken by: taking the error of a resumed upgrade for a new one, so that it can never be followed
+// to its end.
 test("only an upgrade that is paused has failed", () => {
   const error = "UPGRADE_FAILED_PULL: no such image";
   const found = (paused: boolean) => after({ upgrade: { paused, error } }).upgrade;

@@ -1,4 +1,7 @@
-/** Virtual disks: their resources and refusals. That kernels and Ceph apply them is shown in test/kernel/virtual-disk. */
+/**
+ * Virtual disks: their resources and refusals. That kernels and Ceph apply them is shown in
+ * test/kernel/virtual-disk.
+ */
 import { beforeEach, expect, test } from "vitest";
 import { planOff } from "#commands/power/plan";
 import { planBackups } from "#components/data/backups/plan";

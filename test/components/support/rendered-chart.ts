@@ -6,7 +6,10 @@ import type { Site } from "#inventory/site";
 import { everyArtifact } from "../../support/artifacts";
 import { cachedTool } from "../../support/toolchain";
 
-/** What Helm renders for the site's first release, by "Kind name". @param secretValues the values that hold secrets */
+/**
+ * What Helm renders for the site's first release, by "Kind name".
+ * @param secretValues the values that hold secrets
+ */
 export function renderedChart(site: Site, secretValues = {}, sources = everyArtifact(site)) {
   const { name, programs } = site.releases[0]!;
   const values = renderContainers(programs!, renderContextOf(site, sources));

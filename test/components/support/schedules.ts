@@ -1,4 +1,7 @@
-/** A schedule, and its first run after `lastRun`. The times are those of `Next` in github.com/robfig/cron/v3, which Kubernetes uses. */
+/**
+ * A schedule, and its first run after `lastRun`. The times are those of `Next` in
+ * github.com/robfig/cron/v3, which Kubernetes uses.
+ */
 export const nextRuns = [
   ["0 3 * * *", "2026-12-27T03:00"],
   ["*/20 * * * *", "2026-12-26T10:40"],

@@ -1,5 +1,6 @@
 /**
- * A simulator of MaaS 2.0, on 127.0.0.1. It speaks what Canonical documents and no more; no real MaaS has been asked.
+ * A simulator of MaaS 2.0, on 127.0.0.1. It speaks what Canonical documents and no more; no real
+ * MaaS has been asked.
  * @see canonical.com/maas/docs, "API v2 reference" and "API login"
  */
 import type { IncomingMessage } from "node:http";

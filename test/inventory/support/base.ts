@@ -99,7 +99,10 @@ mesh: { kind: wireguard, network: 10.1.0.0/30 }
 /** One replacement in the base. */
 export type Edit = readonly [from: string, to: string];
 
-/** @throws Error if an edit's text does not occur exactly once: the case would test nothing, or something else */
+/**
+ * @throws Error if an edit's text does not occur exactly once: the case would test nothing, or
+ * something else
+ */
 export function edited(edits: readonly Edit[], text = base): string {
   return edits.reduce((before, [from, to]) => {
     const parts = before.split(from);

@@ -4,7 +4,10 @@ import { InventoryError } from "#inventory/inventory-error";
 import { type Examination, examine, readSite } from "#inventory/read";
 import { type Edit, edited, faultsOf } from "./base";
 
-/** One mistake, as an edit of the base inventory or as a text of its own, and all faults reported for it. */
+/**
+ * One mistake, as an edit of the base inventory or as a text of its own, and all faults reported
+ * for it.
+ */
 export type FaultCase = {
   readonly title: string;
   readonly faults: readonly string[];

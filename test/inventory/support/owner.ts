@@ -95,7 +95,10 @@ export class Owner {
     items.find(({ key }) => String(key) === String(this.path.at(-1)))!.key = name;
   }
 
-  /** Changes the name that the fault is about, be it a key or a value, and all values that repeat it. */
+  /**
+   * Changes the name that the fault is about, be it a key or a value, and all values that repeat
+   * it.
+   */
   respell(name: string): void {
     const isKey = typeof this.read() === "object" || pathText(this.around) === "web.pages";
     const old = isKey ? this.path.at(-1) : this.read();

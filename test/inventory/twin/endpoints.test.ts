@@ -1,4 +1,7 @@
-/** What a twin keeps of an inventory. test/lab/twin/isolation.test.ts has real servers and the firewall. */
+/**
+ * What a twin keeps of an inventory. test/lab/twin/isolation.test.ts has real servers and the
+ * firewall.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -48,7 +48,10 @@ export class Guest {
     await LabSite.remove(stack);
   }
 
-  /** Writes it into the inventory. It faces the internet, and therefore has a firewall. @param own more about the host */
+  /**
+   * Writes it into the inventory. It faces the internet, and therefore has a firewall.
+   * @param own more about the host
+   */
   declare(own: object = {}): void {
     const { name, address, mesh, architecture } = this;
     const { hostKey } = this.machine;
@@ -58,7 +61,9 @@ export class Guest {
     LabSite.declare(stack, document.toString());
   }
 
-  /** Writes it into the inventory as a worker, whose programs the mirror then has for its processor. */
+  /**
+   * Writes it into the inventory as a worker, whose programs the mirror then has for its processor.
+   */
   async declareWorker(): Promise<void> {
     const stated = versionsOf(statedIn(parse(inventory)));
     await ensureNodeArtifacts(this.architecture, "worker", stated, stderrProgress());

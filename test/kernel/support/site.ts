@@ -1,4 +1,7 @@
-/** The sites that virtual machines join. They are smaller than the lab, since an emulated processor needs the rest of the machine. */
+/**
+ * The sites that virtual machines join. They are smaller than the lab, since an emulated processor
+ * needs the rest of the machine.
+ */
 import type { Architecture } from "#inventory/site";
 import { type MachineFacts, VirtualMachine } from "#lab/machine/machine";
 import { projectRoot, stackPaths } from "#lab/paths";

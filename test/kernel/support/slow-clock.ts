@@ -1,6 +1,7 @@
 /**
- * Preloaded into Node.js, it slows down the time and the timers like those of a virtual machine with `slowdown`. Croft then
- * agrees with that machine about the time, and its timeouts are as much longer as the machine's.
+ * Preloaded into Node.js, it slows down the time and the timers like those of a virtual machine
+ * with `slowdown`. Croft then agrees with that machine about the time, and its timeouts are as much
+ * longer as the machine's.
  */
 import timers from "node:timers/promises";
 

@@ -3,7 +3,10 @@ import { resolve } from "node:path";
 import type { VirtualMachine } from "#lab/machine/machine";
 import { type MachineArgs, startMachine } from "./site";
 
-/** An emulated processor is many times slower than a real one, and the timeouts of Kubernetes are not made for that. */
+/**
+ * An emulated processor is many times slower than a real one, and the timeouts of Kubernetes are
+ * not made for that.
+ */
 export const slowdown = 8;
 
 /** The variables that give Croft the slow clock of this machine. */
@@ -30,7 +33,10 @@ for url in $(grep -Eoh 'https?://\S+' $sources | sort -ru); do
   sed -i "s|$url|mirror+file://$list|" $sources
 done`;
 
-/** Starts a Debian 13 with all in which users' machines differ from the lab's containers, and checks that it has it. */
+/**
+ * Starts a Debian 13 with all in which users' machines differ from the lab's containers, and checks
+ * that it has it.
+ */
 export async function startStandardDebian(
   stack: string,
   args: MachineArgs,

@@ -24,7 +24,10 @@ export function workerTests(architecture: Architecture): void {
 
   const kubectl = (words: string) => guest.site.on("workstation", `kubectl ${words}`);
 
-  /** The number of this visit, as the machine's pod tells it to another node. It counts on the CephFS. */
+  /**
+   * The number of this visit, as the machine's pod tells it to another node. It counts on the
+   * CephFS.
+   */
   function visit(): Promise<number> {
     return eventually("the page of the machine's pod", 1200, async () => {
       const address = await kubectl(

@@ -1,4 +1,7 @@
-/** A web app with MariaDB on the site that `init` writes, from its installation to its removal. Each test continues where the one before has ended. */
+/**
+ * A web app with MariaDB on the site that `init` writes, from its installation to its removal. Each
+ * test continues where the one before has ended.
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { guestbook } from "../support/applications";
 import { bookOn } from "../support/book";

@@ -1,6 +1,6 @@
 /**
- * Three members of charts/cassandra keep their rows while one host is off. Not proved here: the official image, where the lab
- * builds a substitute, and any load.
+ * Three members of charts/cassandra keep their rows while one host is off. Not proved here: the
+ * official image, where the lab builds a substitute, and any load.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,4 +1,6 @@
-/** Changes of a chart that Helm alone gets wrong, with plain Pulumi on the site that `init` writes. */
+/**
+ * Changes of a chart that Helm alone gets wrong, with plain Pulumi on the site that `init` writes.
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { chartYaml, writeFolder } from "../../support/charts";
 import { bookOn } from "../support/book";
@@ -11,7 +13,9 @@ const chart = ".croft/changing";
 let site: LabSite;
 const { must, refusal } = bookOn(() => site, stack);
 
-/** It logs its start and its slow end to the volume, which shows whether two pods have overlapped. */
+/**
+ * It logs its start and its slow end to the volume, which shows whether two pods have overlapped.
+ */
 const container = (volume: string) => `
         - name: main
           image: ${labImage("flannel")}
@@ -116,7 +120,9 @@ const inNotes = (text: string) => kubectl(`exec deployment/notes -- ${text}`);
 const inStore = (text: string) => kubectl(`exec store-0 -- ${text}`);
 const claims = () => kubectl("get pvc -o jsonpath={..metadata.uid}");
 
-/** How often the Deployment and the StatefulSet have started, each time after the former pod's end. */
+/**
+ * How often the Deployment and the StatefulSet have started, each time after the former pod's end.
+ */
 async function starts(): Promise<number[]> {
   const logs = await Promise.all([inNotes("cat /data/log"), inStore("cat /data/log")]);
   for (const log of logs) expect(log).toMatch(/^(start\nend\n)*start$/);

@@ -1,4 +1,7 @@
-/** Charts that fail, with plain Pulumi on the site that `init` writes. Each test follows the advice that it gets. */
+/**
+ * Charts that fail, with plain Pulumi on the site that `init` writes. Each test follows the advice
+ * that it gets.
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { chartYaml, crd, writeFolder } from "../../support/charts";
 import { labImage } from "../support/images";

@@ -1,6 +1,7 @@
 /**
- * A chart from its installation to a rebuilt cluster. Each test continues where the one before has ended. The workstation is a
- * neighbour of the rented load balancer, and so a client from the internet there.
+ * A chart from its installation to a rebuilt cluster. Each test continues where the one before has
+ * ended. The workstation is a neighbour of the rented load balancer, and so a client from the
+ * internet there.
  */
 import { appendFileSync, cpSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * What a container's fields do to its running pod, and an image from a private registry. The test creates a site of one node,
- * and removes it. Not proved here: a registry with TLS, and workers of two architectures.
+ * What a container's fields do to its running pod, and an image from a private registry. The test
+ * creates a site of one node, and removes it. Not proved here: a registry with TLS, and workers of
+ * two architectures.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { stringify } from "yaml";

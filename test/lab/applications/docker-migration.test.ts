@@ -1,7 +1,8 @@
 /**
- * Follows docs/migrating-from-compose.md with Miniflux and PostgreSQL, which run under Debian's Docker and Docker Compose on
- * the machine that then becomes the site. The test creates this twin, and removes it with Docker's containers and volumes.
- * Not proved here: the packages of docker.com, and without the internet the official images.
+ * Follows docs/migrating-from-compose.md with Miniflux and PostgreSQL, which run under Debian's
+ * Docker and Docker Compose on the machine that then becomes the site. The test creates this twin,
+ * and removes it with Docker's containers and volumes. Not proved here: the packages of docker.com,
+ * and without the internet the official images.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -118,7 +119,8 @@ const DIAGNOSIS = `exec 2>&1
 let site: LabSite;
 let feed: FeedServer | undefined;
 beforeAll(async () => {
-  // The mirror gets only the images that an inventory names, and Docker pulls these before the import.
+  // The mirror gets only the images that an inventory names, and Docker pulls these before the
+  // import.
   const releases = { a: { image: miniflux.image }, b: { image: postgres.image } };
   LabSite.declare(stack, stringify({ ...inventory, releases }));
   site = await LabSite.bare(stack);
@@ -190,7 +192,10 @@ interface Entry {
   readonly starred: boolean;
 }
 
-/** All that the API has, with every ID and time. Only the time of the last login is left out, since each call sets it. */
+/**
+ * All that the API has, with every ID and time. Only the time of the last login is left out, since
+ * each call sets it.
+ */
 async function contents(at: Endpoint) {
   const users = await api<{ username: string }[]>(at, admin, "GET /users");
   const oldestFirst = "GET /entries?order=published_at&direction=asc";
@@ -278,7 +283,8 @@ test("on Croft the API has the same data, with what arrived after the first copy
   expect(await on(`cat ${oldVolume}/PG_VERSION`)).toBe("17\n");
 });
 
-// Broken by: installing only the packages that are missing. These two came as Docker's dependencies.
+// Broken by: installing only the packages that are missing. These two came as Docker's
+// dependencies.
 test("`apt autoremove` does not take runc and iptables from the node", async () => {
   expect(await on("apt-mark showauto runc iptables")).toBe("");
 });

@@ -1,6 +1,6 @@
 /**
- * The API accepts what the releases of all examples render, in a dry run that changes nothing. Not proved here: that their images
- * exist and start.
+ * The API accepts what the releases of all examples render, in a dry run that changes nothing. Not
+ * proved here: that their images exist and start.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,6 +1,6 @@
 /**
- * Edits of single releases on the site that `init` writes, and what Croft says when they are wrong. Each test begins with the working
- * inventory, and follows the advice that it gets.
+ * Edits of single releases on the site that `init` writes, and what Croft says when they are wrong.
+ * Each test begins with the working inventory, and follows the advice that it gets.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -330,7 +330,10 @@ test("a migration that outlasts the timeout is still working, and the next run a
   expect(await site.preview()).toEqual([]);
 });
 
-/** Starts an upgrade of book in a session of its own, and signals that once the database has stopped for its backup. */
+/**
+ * Starts an upgrade of book in a session of its own, and signals that once the database has stopped
+ * for its backup.
+ */
 async function interruptUpgrade(job: string, signal: NodeJS.Signals): Promise<number> {
   declare({ [`book.programs.${job}`]: { ...shell("true"), schedule: "0 0 29 2 *" } });
   const run = spawn("node", croftLine("up", "--yes"), { env: site.environment, detached: true });

@@ -1,6 +1,7 @@
 /**
- * The releases of `optiplex`: Home Assistant gets a value from Mosquitto, and both are there again after a power cut. Not proved
- * here: the official images, where the lab builds substitutes, and real sensors.
+ * The releases of `optiplex`: Home Assistant gets a value from Mosquitto, and both are there again
+ * after a power cut. Not proved here: the official images, where the lab builds substitutes, and
+ * real sensors.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * Applications that hang, and what was forgotten after debugging one. The test creates a site of one node, and removes it.
- * A process hangs here because it gets SIGSTOP, which leaves its port open.
+ * Applications that hang, and what was forgotten after debugging one. The test creates a site of
+ * one node, and removes it. A process hangs here because it gets SIGSTOP, which leaves its port
+ * open.
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -108,7 +109,8 @@ test("a container that hangs is restarted only if it has `liveness`", async () =
   await hang("plain");
   await hang("watched");
   await reaches("plain", "false 0");
-  // It may be ready twice: a new container inherits `started` from the old one until its first startup probe.
+  // It may be ready twice: a new container inherits `started` from the old one until its first
+  // startup probe.
   await reaches("watched", "true 1");
 });
 

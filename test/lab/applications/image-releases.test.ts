@@ -1,4 +1,7 @@
-/** Releases from images, with an ingress route, volumes and secrets. Not proved here: devices, a host's network, and NFS. */
+/**
+ * Releases from images, with an ingress route, volumes and secrets. Not proved here: devices, a
+ * host's network, and NFS.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { generatedSecret } from "#components/releases/secrets/secrets";

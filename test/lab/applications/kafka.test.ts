@@ -1,6 +1,6 @@
 /**
- * Three brokers of charts/kafka keep their messages while one host is off. Not proved here: the official image, where the lab
- * builds a substitute, and any load.
+ * Three brokers of charts/kafka keep their messages while one host is off. Not proved here: the
+ * official image, where the lab builds a substitute, and any load.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -48,7 +48,10 @@ function kcat(args: string): Promise<string> {
 const send = (text: string) => kcat(`-P -X acks=all -X enable.idempotence=true <<<${text}`);
 const messages = () => kcat("-C -o beginning -e");
 
-/** Of the topic's only partition: the hosts of its leader, and of the brokers that have all its messages. */
+/**
+ * Of the topic's only partition: the hosts of its leader, and of the brokers that have all its
+ * messages.
+ */
 async function partition() {
   const listed = await kcat("-L");
   const [, leader, inSync] = /leader (\d), .* isrs: (\d(?:,\d)*)/.exec(listed) ?? [];

@@ -1,7 +1,8 @@
 /**
- * A site of one node in a folder of its own, with Croft installed from its package: the library with the examples of
- * docs/library.md, `--target`, and scheduled jobs. The test creates this twin, and removes it. Each test continues where the one
- * before has ended. Not proved here: Pulumi's own plugins, and that a job follows its volume's pod among several nodes.
+ * A site of one node in a folder of its own, with Croft installed from its package: the library
+ * with the examples of docs/library.md, `--target`, and scheduled jobs. The test creates this twin,
+ * and removes it. Each test continues where the one before has ended. Not proved here: Pulumi's own
+ * plugins, and that a job follows its volume's pod among several nodes.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -46,7 +47,9 @@ const report = {
   volumes: { "/data": { size: "1Gi", name: "reports" } },
 };
 
-/** For an upgrade of the jobs. The release `other` has it from the start, so that the lab locks it. */
+/**
+ * For an upgrade of the jobs. The release `other` has it from the start, so that the lab locks it.
+ */
 const newer = { image: guestbook.programs.guestbook.image, user: 0 };
 const paused = { ...newer, replicas: 0 };
 
@@ -122,7 +125,10 @@ test("a job runs with its release's volume and secret", async () => {
     .toBe("begin lab-wiki.token\nend\n");
 });
 
-/** Runs a command that stops the release while a run of the job is blocked, and checks that it waits. */
+/**
+ * Runs a command that stops the release while a run of the job is blocked, and checks that it
+ * waits.
+ */
 async function duringRun(line: string): Promise<string> {
   await inVolume("touch block");
   await expect.poll(lastLine, patiently).toMatch(/^begin/);
@@ -142,7 +148,8 @@ test("a backup and a restore suspend the job, and wait for its run", async () =>
   expect(await duringRun(`npx croft backup ${release}`)).toContain("wiki is backed up");
   const said = await duringRun(`npx croft restore ${release} --yes`);
   expect(said).toContain("/srv/croft-local/wiki/own/before-restore-");
-  // The backup has the end of the first run that was waited for, and the data that was set aside has that of both.
+  // The backup has the end of the first run that was waited for, and the data that was set aside
+  // has that of both.
   const waits = (data: string) => inVolume(`grep -A1 --no-group-separator waited ../${data}/runs`);
   expect(await waits("data")).toBe("waited\nend\n");
   expect(await waits("before-restore-*")).toBe("waited\nend\n".repeat(2));

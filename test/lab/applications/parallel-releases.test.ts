@@ -1,4 +1,7 @@
-/** Releases that do not wait for each other, on one machine. The test creates this twin, and removes it. */
+/**
+ * Releases that do not wait for each other, on one machine. The test creates this twin, and removes
+ * it.
+ */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -94,7 +97,10 @@ interface Event {
   readonly diagnosticEvent?: { readonly message: string; readonly ephemeral?: boolean };
 }
 
-/** "+wiki" when Helm begins with a release, "-wiki" when its check has ended, and the status lines about crashes. */
+/**
+ * "+wiki" when Helm begins with a release, "-wiki" when its check has ended, and the status lines
+ * about crashes.
+ */
 function historyOf(log: string): string[] {
   return log
     .trim()

@@ -1,4 +1,7 @@
-/** The real applications of the lab, with their volumes. None of their ordinary files counts as data outside these. */
+/**
+ * The real applications of the lab, with their volumes. None of their ordinary files counts as data
+ * outside these.
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
 import { cassandra, guestbook, kafka, smartHome } from "../support/applications";

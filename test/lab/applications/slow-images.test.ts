@@ -1,4 +1,7 @@
-/** A chart with a hook whose image takes longer than Helm waits, and one whose image does not exist, on a site of one node. The first takes over five minutes. */
+/**
+ * A chart with a hook whose image takes longer than Helm waits, and one whose image does not exist,
+ * on a site of one node. The first takes over five minutes.
+ */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as pause } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";

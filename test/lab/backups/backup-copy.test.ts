@@ -1,7 +1,8 @@
 /**
- * The whole disaster, step by step with `restore` and plain Pulumi: the only host and Pulumi's state are lost, and an application comes
- * back with its data from a bucket outside the site. The test creates this twin, and removes it. Each test continues where the
- * one before has ended. Not proved here: a provider's S3 server, and several hosts.
+ * The whole disaster, step by step with `restore` and plain Pulumi: the only host and Pulumi's
+ * state are lost, and an application comes back with its data from a bucket outside the site. The
+ * test creates this twin, and removes it. Each test continues where the one before has ended. Not
+ * proved here: a provider's S3 server, and several hosts.
  */
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -115,7 +116,8 @@ test(
   async () => {
     await rows("after the last backup");
     lostId = await idOf();
-    // What the docs say to keep, beside the inventory and the secrets above. The lab has the SSH key and the host's address.
+    // What the docs say to keep, beside the inventory and the secrets above. The lab has the SSH
+    // key and the host's address.
     const stackPassphrase = readFileSync(paths.passphrase);
     await site.lab("down");
     site = await LabSite.bare(stack);

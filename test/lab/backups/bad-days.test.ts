@@ -1,6 +1,7 @@
 /**
- * Restores on a bad day, on the site that `init` writes, with MariaDB's rows compared. Croft 0.3.0 creates the site and its first
- * backups. The test creates this twin, and removes it. Each test continues where the one before has ended.
+ * Restores on a bad day, on the site that `init` writes, with MariaDB's rows compared. Croft 0.3.0
+ * creates the site and its first backups. The test creates this twin, and removes it. Each test
+ * continues where the one before has ended.
  */
 import { cpSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -1,4 +1,6 @@
-/** Backups and restores of a real MariaDB on CephFS. Not proved: NFS, the kernel's CephFS driver. */
+/**
+ * Backups and restores of a real MariaDB on CephFS. Not proved: NFS, the kernel's CephFS driver.
+ */
 import { afterAll, beforeAll, expect, onTestFailed, onTestFinished, test } from "vitest";
 import { DataSite, shellRelease } from "../support/data-site";
 import { suiteTest } from "../support/gate";

@@ -1,6 +1,7 @@
 /**
- * Backups of the lab's hosts: made, restored, and found again after everything that goes with them has been changed by hand.
- * Not proved here: somebody else's server, and a restored cluster with a worker that is no control plane.
+ * Backups of the lab's hosts: made, restored, and found again after everything that goes with them
+ * has been changed by hand. Not proved here: somebody else's server, and a restored cluster with a
+ * worker that is no control plane.
  */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -203,7 +204,8 @@ async function proxiesSee(name: string): Promise<void> {
     );
 }
 
-// Broken by: a member that still had the later data; a kube-proxy that waits for the revisions after those it has seen.
+// Broken by: a member that still had the later data; a kube-proxy that waits for the revisions
+// after those it has seen.
 test("the cluster comes back from an old snapshot after its data and keys were deleted on all control planes", async () => {
   const page = await site.output("page");
   const visits = async () => {

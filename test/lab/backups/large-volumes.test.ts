@@ -1,7 +1,8 @@
 /**
- * Volumes that are copied while their release runs. `book` has its database on the control plane `one`, and its other volumes on
- * `two`, which also has the repositories. `album` has only a live volume, on `one`. Each test writes the data that it needs.
- * Not proved here: shared volumes and many files, which `npm run bench -- library` has.
+ * Volumes that are copied while their release runs. `book` has its database on the control plane
+ * `one`, and its other volumes on `two`, which also has the repositories. `album` has only a live
+ * volume, on `one`. Each test writes the data that it needs. Not proved here: shared volumes and
+ * many files, which `npm run bench -- library` has.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -213,7 +214,8 @@ test("a disk that fills up half-way loses nothing, and the next backup works", a
   expect(await rows()).toEqual(later);
 
   await onTwo(`mount -o remount,size=3g ${repository}; rm ${library}/note`);
-  // The failed backup has copied the database, which must not pass for a backup without the library.
+  // The failed backup has copied the database, which must not pass for a backup without the
+  // library.
   await restore();
   expect([await rows(), await onTwo(`cat ${library}/note`)]).toEqual([saved, "saved\n"]);
   await addFilms();
@@ -226,8 +228,8 @@ const albumSizes = `${home}/sizes/release@album`;
 const isAlbumBackedUp = async () => (await onOne(`cat ${albumSizes} || :`)) !== "";
 
 /**
- * Starts a first backup of `album`, and kills the command at its first line of progress. Until the next boot, Borg sends one of
- * the files a second.
+ * Starts a first backup of `album`, and kills the command at its first line of progress. Until the
+ * next boot, Borg sends one of the files a second.
  */
 async function abandonFirstBackup(files: number): Promise<void> {
   const borg = "/usr/local/bin/borg";
@@ -286,7 +288,8 @@ test("a first backup continues from its checkpoint after a reboot", async () => 
   );
   expect(await isAlbumBackedUp()).toBe(false);
   await expectAlbumBackup(files);
-  // Without a checkpoint, Borg discards its segments and writes them again, which the repository's size would not show.
+  // Without a checkpoint, Borg discards its segments and writes them again, which the repository's
+  // size would not show.
   expect(await stored("one", "-newer /run/rebooting")).toBeLessThan(files - 15);
   expect((await stored("one")) - before).toBeLessThan(files + 5);
 });

@@ -1,6 +1,7 @@
 /**
- * Pairs of operations on a MariaDB with a local, `stopped` volume, on the site that `init` writes. The test creates this twin, and removes it. Each test continues
- * where the one before has ended. test/components/data/lifecycle/pairs.test.ts has many more pairs on a simulated cluster.
+ * Pairs of operations on a MariaDB with a local, `stopped` volume, on the site that `init` writes.
+ * The test creates this twin, and removes it. Each test continues where the one before has ended.
+ * test/components/data/lifecycle/pairs.test.ts has many more pairs on a simulated cluster.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -67,7 +68,10 @@ async function failingUp(): Promise<string> {
   return stdout + stderr;
 }
 
-/** Adds a row every second during the work, and checks afterwards that every acknowledged one is there. */
+/**
+ * Adds a row every second during the work, and checks afterwards that every acknowledged one is
+ * there.
+ */
 async function losingNoRow(word: string, work: () => Promise<unknown>): Promise<void> {
   const acknowledged: string[] = [];
   let isDone = false;
@@ -144,7 +148,8 @@ test(
     for (const url of ["https://book.operations.internal/", `http://${address}:8088/`])
       expect((await curl(...retrying, url)).stdout).toContain("before the upgrade");
     expect((await curl(`http://${address}:8089/`)).code).toBe(connectionRefused);
-    // A targeted run keeps what other resources have depended on, and leaves the DNS servers and their files to the next run.
+    // A targeted run keeps what other resources have depended on, and leaves the DNS servers and
+    // their files to the next run.
     expect((await site.up()).map(({ op, name }) => `${op} ${name}`).sort()).toEqual([
       ...["one", "two"].map((host) => `delete balancer-${host}.release-book.8089.${host}`),
       ...["dns-one", "dns-two", "one", "two"].map((name) => `update ${name}`),

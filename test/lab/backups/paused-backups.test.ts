@@ -1,6 +1,6 @@
 /**
- * The pause of the nightly backup, with real databases on the local volumes of the site that `init` writes.
- * backups/paused-on-cephfs has shared ones. Not proved: cgroup v2.
+ * The pause of the nightly backup, with real databases on the local volumes of the site that `init`
+ * writes. backups/paused-on-cephfs has shared ones. Not proved: cgroup v2.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { releasesScriptPath } from "#components/data/backups/live/places";
@@ -35,7 +35,10 @@ const containerOfNotes = () =>
 
 const isPaused = "ctr --namespace k8s.io tasks list 2>/dev/null | grep -q PAUSED";
 
-/** Starts the backup of `notes`, and sends it a signal as soon as the pause has begun. @returns its process ID */
+/**
+ * Starts the backup of `notes`, and sends it a signal as soon as the pause has begun.
+ * @returns its process ID
+ */
 async function signalInPause(signal: string): Promise<string> {
   const output = await site.on(
     "one",

@@ -1,4 +1,7 @@
-/** The pause of a backup, with writers on other nodes than the one that reads the CephFS. All mount it with ceph-fuse. */
+/**
+ * The pause of a backup, with writers on other nodes than the one that reads the CephFS. All mount
+ * it with ceph-fuse.
+ */
 import { afterAll, beforeAll, test } from "vitest";
 import { DataSite } from "../support/data-site";
 import { Stores, stores } from "../support/stores";

@@ -1,6 +1,7 @@
 /**
- * A release's `stopped` backups on another host, and `pulumi up` beside them. Each test continues where the one before has ended. A real
- * database on CephFS is in backups/database-restore. Not proved: NFS, charts.
+ * A release's `stopped` backups on another host, and `pulumi up` beside them. Each test continues
+ * where the one before has ended. A real database on CephFS is in backups/database-restore. Not
+ * proved: NFS, charts.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { DataSite, shellRelease } from "../support/data-site";

@@ -1,6 +1,6 @@
 /**
- * Both kinds on a builder. It needs no hosts, but BuildKit from the lab's mirror. Not proved here: the nodes' part, which needs
- * containerd; builds/builds has it.
+ * Both kinds on a builder. It needs no hosts, but BuildKit from the lab's mirror. Not proved here:
+ * the nodes' part, which needs containerd; builds/builds has it.
  */
 import { spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
@@ -91,7 +91,8 @@ RUN exit 1
 });
 
 test("a failed build has its last lines in the error, and pushes nothing", async () => {
-  // BuildKit relays stdout and stderr through separate pipes, so their order is fixed only between steps.
+  // BuildKit relays stdout and stderr through separate pipes, so their order is fixed only between
+  // steps.
   const context = withShell({
     Dockerfile: `FROM scratch
 COPY root /
@@ -243,7 +244,8 @@ test("old images go with their layers, but not the one that ran before upgrades 
   expect(await Promise.all(statuses)).toEqual([200, 404, 200, 200, 200, 200, 200]);
   expect(readFileSync(join(await unpacked("aged", tags[0]!), "line"), "utf8")).toBe("version 0");
   const storage = onHost(`${registryFolder}/docker/registry/v2`);
-  // A manifest, a configuration and a layer for each, and nothing of the repositories that are not declared.
+  // A manifest, a configuration and a layer for each, and nothing of the repositories that are not
+  // declared.
   expect(listed(`${storage}/blobs`).filter((file) => file.endsWith("/data"))).toHaveLength(6 * 3);
   expect(readdirSync(onHost("/var/lib/croft/builds/work/aged/app"))).not.toContain("context");
 

@@ -1,7 +1,7 @@
 /**
- * From a Dockerfile to a URL, with Croft installed from its package in a folder of its own. The test creates a site of one
- * node, adds a worker, and removes both. Each test continues where the one before has ended. Not proved here: two
- * architectures, and base images from a public registry.
+ * From a Dockerfile to a URL, with Croft installed from its package in a folder of its own. The
+ * test creates a site of one node, adds a worker, and removes both. Each test continues where the
+ * one before has ended. Not proved here: two architectures, and base images from a public registry.
  */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, truncateSync } from "node:fs";

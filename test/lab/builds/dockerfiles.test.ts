@@ -1,6 +1,7 @@
 /**
- * Dockerfiles as people write them for Docker, on the builder of builds/builder. The base image has only a shell, and the builder's
- * own registry is its mirror. Not proved here: real compilers and package managers, and a frontend from an image.
+ * Dockerfiles as people write them for Docker, on the builder of builds/builder. The base image has
+ * only a shell, and the builder's own registry is its mirror. Not proved here: real compilers and
+ * package managers, and a frontend from an image.
  */
 import { readFileSync, utimesSync } from "node:fs";
 import { join } from "node:path";
@@ -38,7 +39,8 @@ async function imageOf(context: string) {
   return { folder, config, text: (path: string) => readFileSync(join(folder, path), "utf8") };
 }
 
-// Broken by: a cache key without the mounted files, or a copy of the context that is updated by size and time.
+// Broken by: a cache key without the mounted files, or a copy of the context that is updated by
+// size and time.
 test.each([
   ["a file of the context", "type=bind,source=line,target=/in/line"],
   ["the context, without a type", "target=/in"],

@@ -1,7 +1,8 @@
 /**
- * Certificates with less than 400 days left: a plain preview names them with the date, one `up` renews them on that host
- * only and puts them to use, and the next preview is empty. Not proved here: certificates that have already expired,
- * which needs another clock, and a kubelet that failed to renew its own.
+ * Certificates with less than 400 days left: a plain preview names them with the date, one `up`
+ * renews them on that host only and puts them to use, and the next preview is empty. Not proved
+ * here: certificates that have already expired, which needs another clock, and a kubelet that
+ * failed to renew its own.
  */
 import { beforeAll, describe, expect, test } from "vitest";
 import { LabSite } from "../support/site";
@@ -11,7 +12,10 @@ beforeAll(async () => {
   site = await LabSite.open();
 });
 
-/** As kubeadm creates them for a cluster whose certificates are valid for 400 days. Nothing else is changed. */
+/**
+ * As kubeadm creates them for a cluster whose certificates are valid for 400 days. Nothing else is
+ * changed.
+ */
 const shorten = (names: readonly string[]) =>
   [
     "sed 's/^certificateValidityPeriod:.*/certificateValidityPeriod: 9600h/' /var/lib/croft/kubernetes/kubeadm.yaml >/run/short.yaml",

@@ -1,6 +1,7 @@
 /**
- * The owner's options and hardening, rolled out over three control planes while clients use them. Each test continues where the
- * one before has ended. Not proved here: several workers, which take turns in test/components/kubernetes/options.test.ts.
+ * The owner's options and hardening, rolled out over three control planes while clients use them.
+ * Each test continues where the one before has ended. Not proved here: several workers, which take
+ * turns in test/components/kubernetes/options.test.ts.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -74,7 +75,8 @@ async function upWithoutDowntime(): Promise<void> {
   await Promise.all([up, poll()]);
   console.log(`${answers.filter(Boolean).length} of ${answers.length} polls were answered`);
   expect(answers.length).toBeGreaterThan(10);
-  // The load balancer needs a few seconds to notice a server that is going down, so a single request may fail.
+  // The load balancer needs a few seconds to notice a server that is going down, so a single
+  // request may fail.
   expect(answers.map(Number).join("")).not.toContain("00");
 }
 

@@ -1,6 +1,7 @@
 /**
- * What serves a whole cluster is broken on more hosts than it can spare, so the cluster does not answer. The preview
- * shows what is broken and that the cluster is unavailable; one `up` repairs it all, from the mesh to the web app.
+ * What serves a whole cluster is broken on more hosts than it can spare, so the cluster does not
+ * answer. The preview shows what is broken and that the cluster is unavailable; one `up` repairs it
+ * all, from the mesh to the web app.
  *
  * Not proved here: a majority of hosts lost with their disks.
  */
@@ -22,7 +23,8 @@ async function mended(): Promise<void> {
   await served(site);
 }
 
-// Broken by: a read of Ceph that fails while its monitors are separated, and with it the run that would reconnect them.
+// Broken by: a read of Ceph that fails while its monitors are separated, and with it the run that
+// would reconnect them.
 test("the mesh is down on two of three hosts", async () => {
   for (const node of ["node1", "node2"]) await site.on(node, "ip link set wg0 down");
   await site.on("workstation", "sleep 20");
@@ -34,7 +36,8 @@ test("the mesh is down on two of three hosts", async () => {
   await mended();
 });
 
-// Broken by: waiting until the first control plane is healthy, which it cannot be before the second one is.
+// Broken by: waiting until the first control plane is healthy, which it cannot be before the second
+// one is.
 test("etcd and the API server are missing on every control plane", async () => {
   const remove =
     "rm /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/manifests/kube-apiserver.yaml";

@@ -1,6 +1,7 @@
 /**
- * A host dies that is control plane and storage host at once. The others go on, it leaves for good, and it returns as a new
- * one. Not proved here: a long copy, since three hosts with three copies already hold everything.
+ * A host dies that is control plane and storage host at once. The others go on, it leaves for good,
+ * and it returns as a new one. Not proved here: a long copy, since three hosts with three copies
+ * already hold everything.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -41,7 +42,8 @@ test("a dead host stops nothing once it is declared offline", async () => {
   expect(await site.preview()).toEqual([]);
 });
 
-// Broken by: waiting until the dead monitor and OSD answer, or refusing to leave two control planes.
+// Broken by: waiting until the dead monitor and OSD answer, or refusing to leave two control
+// planes.
 test("it leaves etcd, Kubernetes and Ceph when the inventory no longer has it", async () => {
   declare(({ hosts, storage }) => {
     delete hosts["node3"];

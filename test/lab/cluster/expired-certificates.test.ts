@@ -1,6 +1,7 @@
 /**
- * One `pulumi up` recovers three control planes whose certificates have expired, and recreates no etcd member. The
- * certificates are issued with a validity of seconds, since the hosts share the workstation's clock.
+ * One `pulumi up` recovers three control planes whose certificates have expired, and recreates no
+ * etcd member. The certificates are issued with a validity of seconds, since the hosts share the
+ * workstation's clock.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { kubernetes, raiseOwnSite } from "../support/own-site";

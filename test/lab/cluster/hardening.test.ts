@@ -1,7 +1,7 @@
 /**
- * A control plane and a worker are hardened, restored from snapshots of before and after, and the setting is removed again. The
- * test creates this twin, and removes it. Each test continues where the one before has ended. Several control planes are in
- * cluster/cluster-options.
+ * A control plane and a worker are hardened, restored from snapshots of before and after, and the
+ * setting is removed again. The test creates this twin, and removes it. Each test continues where
+ * the one before has ended. Several control planes are in cluster/cluster-options.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {

@@ -1,6 +1,7 @@
 /**
- * The cluster loses a part that the host cannot repair by itself: etcd's data, its place among etcd's members, its Node
- * object, or all of it. The preview shows it, one `up` repairs it, and the host takes new pods afterwards.
+ * The cluster loses a part that the host cannot repair by itself: etcd's data, its place among
+ * etcd's members, its Node object, or all of it. The preview shows it, one `up` repairs it, and the
+ * host takes new pods afterwards.
  *
  * Not proved here: that the others serve meanwhile, and a disk that loses acknowledged writes.
  */
@@ -17,7 +18,10 @@ const lacks = async (node: string) =>
     (step) => step.kind === "croft:kubernetes:ControlPlane" && step.name === `kubernetes-${node}`,
   );
 
-/** Runs `up`, then expects an empty preview, and a pod of the web app that starts on the node and answers there. */
+/**
+ * Runs `up`, then expects an empty preview, and a pod of the web app that starts on the node and
+ * answers there.
+ */
 async function mended(node: string): Promise<void> {
   await site.up();
   await site.quiet(60);
@@ -30,7 +34,8 @@ async function mended(node: string): Promise<void> {
 const etcd = (order: string) =>
   `cd /etc/kubernetes/pki/etcd && curl -sSf --cacert ca.crt --cert healthcheck-client.crt --key healthcheck-client.key ${order}`;
 
-// Broken by: restarting the kubelet and waiting. An etcd whose log is shorter than the others know exits at once.
+// Broken by: restarting the kubelet and waiting. An etcd whose log is shorter than the others know
+// exits at once.
 test("a control plane that has lost etcd's data", async () => {
   await site.on(
     "node2",
@@ -54,10 +59,11 @@ test("a control plane whose member somebody has removed from etcd", async () => 
 });
 
 test.each([
-  // Broken by: keeping the bridge of the node's former network, with which no new pod starts although the node is
-  // Ready.
+  // Broken by: keeping the bridge of the node's former network, with which no new pod starts
+  // although the node is Ready.
   ["a node whose object is deleted", "node2", "workstation", "kubectl delete node node2; sleep 60"],
-  // Broken by: taking a host without its files for one that was never a member, or trusting only the member's record.
+  // Broken by: taking a host without its files for one that was never a member, or trusting only
+  // the member's record.
   [
     "a control plane on which somebody has run kubeadm reset",
     "node3",

@@ -1,6 +1,6 @@
 /**
- * A workstation with an older checkout and state, and a node that is short of memory. The test creates a site of one node, and
- * removes it. Not proved here: cgroup v2.
+ * A workstation with an older checkout and state, and a node that is short of memory. The test
+ * creates a site of one node, and removes it. Not proved here: cgroup v2.
  */
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -92,7 +92,8 @@ async function reserve(reservedMiB: number, evictionMiB: number): Promise<void> 
 test("the node reserves memory", async () =>
   expect(totalMiB - (await nodeMiB("allocatable"))).toBe(384 + 100));
 
-// The hosts share the workstation's kernel, so a file in the host's own mount namespace stands for the low limit.
+// The hosts share the workstation's kernel, so a file in the host's own mount namespace stands for
+// the low limit.
 test("the kubelet's start raises a low inotify limit, and keeps the lab's higher one", async () => {
   const limit = "/proc/sys/fs/inotify/max_user_instances";
   const restart = `set -e; echo 128 >/run/low-limit; mount --bind /run/low-limit ${limit}
@@ -161,7 +162,8 @@ test("the kubelet evicts an application that fills the node, and Traefik stays",
   const usedMiB = Math.ceil(
     node.systemContainers.find(({ name }) => name === "pods")!.memory.workingSetBytes / 2 ** 20,
   );
-  // Evictions begin after another 160 MiB. The kernel's limit is beyond what the tmpfs holds, so the kubelet acts first.
+  // Evictions begin after another 160 MiB. The kernel's limit is beyond what the tmpfs holds, so
+  // the kubelet acts first.
   await reserve(totalMiB - (usedMiB + 160 + 500), 500);
   // The eviction may end the command.
   await kubectl(

@@ -1,6 +1,6 @@
 /**
- * A worker joins, the engine is killed meanwhile, the next run completes the join, and the worker leaves. Not proved
- * here: a host that dies while it leaves.
+ * A worker joins, the engine is killed meanwhile, the next run completes the join, and the worker
+ * leaves. Not proved here: a host that dies while it leaves.
  */
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,6 +1,7 @@
 /**
- * A 64-bit kernel with a 32-bit userland, as Raspberry Pi OS has on the same board: the preview refuses it before
- * anything is changed. The userland is a real one, Debian's i386, which sshd uses as root directory for every login.
+ * A 64-bit kernel with a 32-bit userland, as Raspberry Pi OS has on the same board: the preview
+ * refuses it before anything is changed. The userland is a real one, Debian's i386, which sshd uses
+ * as root directory for every login.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -23,8 +24,8 @@ afterAll(async () => {
 });
 
 /**
- * Only the release's own paragraph of sources: it has all essential packages, and the others' i386 may lag behind on a
- * mirror.
+ * Only the release's own paragraph of sources: it has all essential packages, and the others' i386
+ * may lag behind on a mirror.
  */
 const enterI386 = `
 set -e

@@ -1,7 +1,7 @@
 /**
- * Changes that lock Croft out, on purpose. Each fails, and within 90 seconds the host accepts logins again and has its
- * old state, without help from outside. The test creates a site of one host, and removes it. Not proved
- * here: boot loaders.
+ * Changes that lock Croft out, on purpose. Each fails, and within 90 seconds the host accepts
+ * logins again and has its old state, without help from outside. The test creates a site of one
+ * host, and removes it. Not proved here: boot loaders.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, expect, test } from "vitest";
@@ -115,7 +115,8 @@ test.each([0, 4, 8, 16, 24, 32])(
   },
 );
 
-// Broken by: a guard that exists in memory only. Nobody waits for a deadline here: the boot itself finds the guard.
+// Broken by: a guard that exists in memory only. Nobody waits for a deadline here: the boot itself
+// finds the guard.
 test.each(named(BOOT_BREAKAGES))("a reboot into %s", async (_, { before, after, change }) => {
   const sh = (text: string) => host.engine().session.run(access, { text });
   if (before !== undefined) await sh(before);
@@ -153,7 +154,8 @@ test("a change that a new connection has confirmed stays, even after a reboot", 
   expect(await keyKind.read(host.engine().session, good)).toBeUndefined();
 });
 
-// Broken by: a deadline that counts while the connection lives. A Raspberry Pi or an emulated machine may be that slow.
+// Broken by: a deadline that counts while the connection lives. A Raspberry Pi or an emulated
+// machine may be that slow.
 test("a change that takes a minute stays", async () => {
   const guard = guardOfLogin("/root/.ssh/slow");
   const text = "sleep 60; echo slow >/root/.ssh/slow";
@@ -161,8 +163,8 @@ test("a change that takes a minute stays", async () => {
   expect(await host.sh("cat /root/.ssh/slow; rm /root/.ssh/slow")).toBe("slow");
 });
 
-// Broken by: a waiting change that takes a guard for a leftover while it is confirmed, which is likelier the more
-// changes wait.
+// Broken by: a waiting change that takes a guard for a leftover while it is confirmed, which is
+// likelier the more changes wait.
 test("six guarded changes at once wait for each other, and none reverts another", async () => {
   const { session } = host.engine();
   const all = Array.from({ length: 6 }, (_, n) => keyOf({ access }, `croft-test${n}`));

@@ -1,4 +1,7 @@
-/** A class's package, and a script that uses it, from their first run to their removal, on a site of one host. */
+/**
+ * A class's package, and a script that uses it, from their first run to their removal, on a site of
+ * one host.
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { inventoryOf, raiseOwnSite } from "../support/own-site";
 import { LabSite } from "../support/site";

@@ -1,6 +1,7 @@
 /**
- * A change runs on its host as a transient unit: lost connections, cancellation, time limits and dead engines. The test
- * creates a site of one host, and removes it. Not proved here: a network that fails many times during one change.
+ * A change runs on its host as a transient unit: lost connections, cancellation, time limits and
+ * dead engines. The test creates a site of one host, and removes it. Not proved here: a network
+ * that fails many times during one change.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * One node of Debian 13 with the sudo-rs and uutils of Debian testing in place of sudo and GNU's coreutils, as on
- * Ubuntu 26.04, from `init` to a restore. Not proved here: Ubuntu's own builds of them, its kernel, and its AppArmor profiles.
+ * One node of Debian 13 with the sudo-rs and uutils of Debian testing in place of sudo and GNU's
+ * coreutils, as on Ubuntu 26.04, from `init` to a restore. Not proved here: Ubuntu's own builds of
+ * them, its kernel, and its AppArmor profiles.
  */
 import { appendFileSync, cpSync, mkdirSync } from "node:fs";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * The site gets DNS servers and loses them again. The test plays the router, on port 53 of the hosts' gateway, and needs the
- * right to that port. Not proved here: DHCP, a boot, and systemd-resolved.
+ * The site gets DNS servers and loses them again. The test plays the router, on port 53 of the
+ * hosts' gateway, and needs the right to that port. Not proved here: DHCP, a boot, and
+ * systemd-resolved.
  */
 import { createSocket } from "node:dgram";
 import { once } from "node:events";

@@ -1,8 +1,9 @@
 /**
- * A host that faces the internet accepts only SSH and the mesh from outside, whatever it listens on, and everything
- * from inside the mesh. The requests come from the workstation, which is outside, to a host that listens on all its
- * addresses. For the mesh address among them, the workstation has a route to that host. Not proved here: IPv6 from
- * outside, pods and services requested from outside, and a balancer's exposed releases.
+ * A host that faces the internet accepts only SSH and the mesh from outside, whatever it listens
+ * on, and everything from inside the mesh. The requests come from the workstation, which is
+ * outside, to a host that listens on all its addresses. For the mesh address among them, the
+ * workstation has a route to that host. Not proved here: IPv6 from outside, pods and services
+ * requested from outside, and a balancer's exposed releases.
  */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";

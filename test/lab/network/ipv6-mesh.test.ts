@@ -1,7 +1,7 @@
 /**
- * A cluster on a mesh with IPv6 addresses, on hosts whose own network has none: IPv6 is disabled there, and there is no
- * default route for it. Not proved here: a mesh whose packets travel over IPv6, and pods that reach the internet over
- * IPv6.
+ * A cluster on a mesh with IPv6 addresses, on hosts whose own network has none: IPv6 is disabled
+ * there, and there is no default route for it. Not proved here: a mesh whose packets travel over
+ * IPv6, and pods that reach the internet over IPv6.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { eventually, LabSite } from "../support/site";

@@ -1,7 +1,9 @@
 /**
- * Every way around a login, from a machine at home and from another release, on the site that `init` writes. It begins without the
- * protections, so that each way is seen open first. Each test continues where the one before has ended. Not proved here: a real NFS
- * server, in whose place a plain listener has its port, load balancers, IPv6 as the pod network, and UDP other than DNS and VXLAN.
+ * Every way around a login, from a machine at home and from another release, on the site that
+ * `init` writes. It begins without the protections, so that each way is seen open first. Each test
+ * continues where the one before has ended. Not proved here: a real NFS server, in whose place a
+ * plain listener has its port, load balancers, IPv6 as the pod network, and UDP other than DNS and
+ * VXLAN.
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { applicationRecipes } from "#lab/mirror/images/applications/recipes";
@@ -78,12 +80,17 @@ async function croft(command: string): Promise<string> {
   return stdout + stderr;
 }
 
-/** The visitor has one IPv6 address that counts as the home's, and one that counts as the internet's. */
+/**
+ * The visitor has one IPv6 address that counts as the home's, and one that counts as the
+ * internet's.
+ */
 const ipv6 = (number: number) =>
   `echo 0 >/proc/sys/net/ipv6/conf/eth0/disable_ipv6
    for prefix in fd07 2001:db8; do ip address replace $prefix::${number}/64 dev eth0 nodad; done`;
 
-/** A reboot undoes this. The listeners stand for an NFS server, and for a service of the owner's. */
+/**
+ * A reboot undoes this. The listeners stand for an NFS server, and for a service of the owner's.
+ */
 async function arrange(): Promise<void> {
   await site.on("guest", surroundings(nodes).guest);
   await site.on(
@@ -124,7 +131,9 @@ async function expectStatus(status: number, requests: readonly string[]): Promis
   await expect.poll(tried, patiently).toEqual(requests.map((request) => [request, status]));
 }
 
-/** Requests from the visitor that the firewall is to stop. No policy would stop those to the chart. */
+/**
+ * Requests from the visitor that the firewall is to stop. No policy would stop those to the chart.
+ */
 async function sideDoors(): Promise<string[]> {
   const addresses = await Promise.all(
     ["wiki", "vault"].map((name) =>

@@ -1,6 +1,7 @@
 /**
- * From tinc to WireGuard and back on three separate hosts, while TCP connections run through the mesh from each to the
- * next. Before that, somebody tampers with tinc. Not proved here: a kernel WireGuard, and routers between the hosts.
+ * From tinc to WireGuard and back on three separate hosts, while TCP connections run through the
+ * mesh from each to the next. Before that, somebody tampers with tinc. Not proved here: a kernel
+ * WireGuard, and routers between the hosts.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { MeshSite, type MeshConfig } from "../support/mesh-site";

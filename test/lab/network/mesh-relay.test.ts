@@ -1,7 +1,8 @@
 /**
- * A laptop away from home mounts the CephFS of a host that it cannot connect to, and two hosts behind different routers
- * talk to each other. Both work through the one host that all can connect to. Not proved here: real routers, which
- * dropped packets replace, and the kernel's own WireGuard and CephFS.
+ * A laptop away from home mounts the CephFS of a host that it cannot connect to, and two hosts
+ * behind different routers talk to each other. Both work through the one host that all can connect
+ * to. Not proved here: real routers, which dropped packets replace, and the kernel's own WireGuard
+ * and CephFS.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { LabSite } from "../support/site";

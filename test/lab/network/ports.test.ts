@@ -1,4 +1,7 @@
-/** Ports and addresses, with the workstation as a client in the home's network. Not here: a site without balancers. */
+/**
+ * Ports and addresses, with the workstation as a client in the home's network. Not here: a site
+ * without balancers.
+ */
 import { Resolver } from "node:dns/promises";
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -65,7 +68,8 @@ test("a deleted and an edited Service show in the preview, and are restored", as
 test("the address leaves a node that is switched off", async () => {
   const seconds = await longestGap(site);
   process.stderr.write(`the longest gap at the broker's address: ${seconds.toFixed(1)} s\n`);
-  // Kubernetes itself takes 50 seconds to miss a node. With less than one, it was not the announcer.
+  // Kubernetes itself takes 50 seconds to miss a node. With less than one, it was not the
+  // announcer.
   expect(seconds).toBeLessThan(45);
   expect(seconds).toBeGreaterThan(1);
 });

@@ -1,4 +1,7 @@
-/** The virtual IP leaves a host that is switched off, and the API answers there again within seconds. */
+/**
+ * The virtual IP leaves a host that is switched off, and the API answers there again within
+ * seconds.
+ */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";

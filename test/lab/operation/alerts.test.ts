@@ -1,6 +1,6 @@
 /**
- * The site that `init` writes tells its owner what is wrong, and the advice leads out. Each test continues where the one before has ended.
- * The receiver is Debian's ntfy.
+ * The site that `init` writes tells its owner what is wrong, and the advice leads out. Each test
+ * continues where the one before has ended. The receiver is Debian's ntfy.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { twinNetwork } from "#lab/twin/plan";

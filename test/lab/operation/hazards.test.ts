@@ -1,7 +1,8 @@
 /**
- * Hazards are brought about, show in no preview, are found by `croft status`, and go away with its advice. The silence is in
- * operation/monitoring. Not proved here: what they lead to, since containers do not boot from disks. Kernels, leases and
- * unattended-upgrades are stand-ins, so for the first two the test does what the advised commands would.
+ * Hazards are brought about, show in no preview, are found by `croft status`, and go away with its
+ * advice. The silence is in operation/monitoring. Not proved here: what they lead to, since
+ * containers do not boot from disks. Kernels, leases and unattended-upgrades are stand-ins, so for
+ * the first two the test does what the advised commands would.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -93,7 +94,8 @@ const cases: readonly Case[] = [
 ];
 
 /**
- * Keywords of each kind of hazard. Whatever else needs a person, such as the workstation's full disk, is not this test's.
+ * Keywords of each kind of hazard. Whatever else needs a person, such as the workstation's full
+ * disk, is not this test's.
  */
 const anyHazard = /fstab|initrd|cmdline|has leased|locks Croft out|machine-id|restarts them/;
 const hazards = async () =>

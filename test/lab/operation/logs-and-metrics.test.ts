@@ -1,6 +1,7 @@
 /**
- * Logs, the metrics of an application, the owner's rules and receivers with secrets. The test creates a site of one node and a
- * monitoring host outside the cluster, and removes it. It also measures what logs take. Telegram is simulated.
+ * Logs, the metrics of an application, the owner's rules and receivers with secrets. The test
+ * creates a site of one node and a monitoring host outside the cluster, and removes it. It also
+ * measures what logs take. Telegram is simulated.
  */
 import { spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
@@ -222,7 +223,9 @@ test("what a host logs while the server is away arrives afterwards", async () =>
     .toEqual(Array.from({ length: last }, (_, index) => index + 1));
 });
 
-/** Of the host's processes with this name, in MiB: anonymous memory, and the proportional set size. */
+/**
+ * Of the host's processes with this name, in MiB: anonymous memory, and the proportional set size.
+ */
 async function memoryOf(host: string, pattern: string): Promise<Figure[]> {
   const rollups = await site.on(
     host,

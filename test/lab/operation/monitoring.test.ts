@@ -1,7 +1,8 @@
 /**
- * Everything on the lab is measured, nothing of that can be reached from outside the mesh, and a host that is down alerts
- * within two minutes, an unresponsive web app after five, a full disk and a failing pod after ten. `kubectl top` answers.
- * Not proved here: what disks and sensors say, which containers do not have.
+ * Everything on the lab is measured, nothing of that can be reached from outside the mesh, and a
+ * host that is down alerts within two minutes, an unresponsive web app after five, a full disk and
+ * a failing pod after ten. `kubectl top` answers. Not proved here: what disks and sensors say,
+ * which containers do not have.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
@@ -51,7 +52,10 @@ const receiver = createServer((request, response) => {
 /** True once this alert has arrived. */
 const heard = (what: string) => async () => (notifications.includes(what) ? true : undefined);
 
-/** A disk of 16 MiB, full to the last block: a file of the workstation's that the load balancer mounts. */
+/**
+ * A disk of 16 MiB, full to the last block: a file of the workstation's that the load balancer
+ * mounts.
+ */
 const disk = mkdtempSync(join(tmpdir(), "croft-full-"));
 const full = "/srv/full";
 async function fillDisk(): Promise<void> {
@@ -140,7 +144,10 @@ async function ask<T>(...paths: readonly string[]): Promise<T[]> {
   });
 }
 
-/** Polls until the result is good, or for this long: the assertion that follows says more than a timeout error. */
+/**
+ * Polls until the result is good, or for this long: the assertion that follows says more than a
+ * timeout error.
+ */
 async function inTime<T>(
   seconds: number,
   question: () => Promise<T>,
@@ -185,7 +192,8 @@ test("Prometheus scrapes every host and daemon of the site", async () => {
     const all = targets!.activeTargets.map(({ labels, health, lastError }) =>
       [labels["job"], labels["instance"], health, lastError].join(" ").trim(),
     );
-    // Of Ceph's two managers, one stands by. With Debian's packages, of which the lab's image is made, that one is silent.
+    // Of Ceph's two managers, one stands by. With Debian's packages, of which the lab's image is
+    // made, that one is silent.
     const isManager = (state: string) => /^ceph node[12] /.test(state);
     return {
       managers: all.filter(isManager).join("\n"),
@@ -203,7 +211,8 @@ test("Prometheus scrapes every host and daemon of the site", async () => {
 });
 
 /**
- * Those of these queries that have no answer. Rates need two readings, and Debian's collectors run now and then.
+ * Those of these queries that have no answer. Rates need two readings, and Debian's collectors run
+ * now and then.
  * @param queries by what they are about
  */
 async function unanswered(queries: Readonly<Record<string, string>>): Promise<string[]> {

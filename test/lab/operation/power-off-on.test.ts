@@ -1,9 +1,10 @@
 /**
- * The whole site goes off and comes back by one command each, and a host that hangs gets its power back. A simulated switch
- * stops and starts the twin's containers. Not proved here: real outlets, and firmware that starts a machine when its power
- * returns.
+ * The whole site goes off and comes back by one command each, and a host that hangs gets its power
+ * back. A simulated switch stops and starts the twin's containers. Not proved here: real outlets,
+ * and firmware that starts a machine when its power returns.
  *
- * CROFT_LAB_STACK=NAME uses another stack than the lab's, which must be up and have a web app on port 80.
+ * CROFT_LAB_STACK=NAME uses another stack than the lab's, which must be up and have a web app on
+ * port 80.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

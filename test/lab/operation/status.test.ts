@@ -1,6 +1,6 @@
 /**
- * `npx croft status` on the lab, with a mount that hangs, and with half of its hosts dead. Not proved here: the lines
- * of backups and alerts, which the lab's site does not have.
+ * `npx croft status` on the lab, with a mount that hangs, and with half of its hosts dead. Not
+ * proved here: the lines of backups and alerts, which the lab's site does not have.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

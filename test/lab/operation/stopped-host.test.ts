@@ -1,6 +1,6 @@
 /**
- * One host is switched off by a word in the inventory, and on again without it. Nothing can switch the lab's hosts on, so the
- * test is the hand that `up` waits for. Not proved here: outlets.
+ * One host is switched off by a word in the inventory, and on again without it. Nothing can switch
+ * the lab's hosts on, so the test is the hand that `up` waits for. Not proved here: outlets.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -1,8 +1,9 @@
 /**
- * Power outages, reported by NUT's dummy-ups, on a site whose database runs on a control plane and has its files on another
- * host's Ceph. The test creates this twin, and removes it. Each test continues where the one before has ended, and the last prints figures
- * for docs/benchmarks.md. Not proved here: that a real UPS cuts and restores its output, and that firmware then starts the machines.
- * The test does both.
+ * Power outages, reported by NUT's dummy-ups, on a site whose database runs on a control plane and
+ * has its files on another host's Ceph. The test creates this twin, and removes it. Each test
+ * continues where the one before has ended, and the last prints figures for docs/benchmarks.md. Not
+ * proved here: that a real UPS cuts and restores its output, and that firmware then starts the
+ * machines. The test does both.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -197,7 +198,8 @@ async function recovers(
 }
 
 test("a long outage that ends during the shutdown, with one host dead", long, async () => {
-  // dummy-ups cannot cut its output, so this notes when a driver is started for that, and whether anything else still runs.
+  // dummy-ups cannot cut its output, so this notes when a driver is started for that, and whether
+  // anything else still runs.
   const recorder = `#!/bin/sh
 case " $* " in *" -k "*) echo "$(date +%s%3N) $(cat /proc/[0-9]*/comm | grep -cE 'upsd$|sshd|prometheus')" >>/var/lib/told ;; esac
 exec /usr/local/lib/dummy-ups "$@"
@@ -219,7 +221,8 @@ exec /usr/local/lib/dummy-ups "$@"
   expect(began - failed).toBeGreaterThan(44_000);
 
   const [, node, watch] = (await goOff("store", "one", "watch")) as [number, number, number];
-  // Waiting for the dead host would alone take the 150 seconds that containers and mounts are given.
+  // Waiting for the dead host would alone take the 150 seconds that containers and mounts are
+  // given.
   expect(watch - began).toBeLessThan(200_000);
   await recovers("on battery for too long", [began, watch], ...Object.keys(roles));
   const [told, running] = (await site.on("watch", "cat /var/lib/told")).trim().split(" ");

@@ -1,11 +1,12 @@
 /**
- * Entire folders, packages, daemons or namespaces are removed at once. The preview shows what is lost, one `up` restores
- * it, the next preview is empty, and every node serves the web app, even after a power cut.
+ * Entire folders, packages, daemons or namespaces are removed at once. The preview shows what is
+ * lost, one `up` restores it, the next preview is empty, and every node serves the web app, even
+ * after a power cut.
  *
  * CROFT_CASE='a regular expression' runs the cases whose title it matches.
  *
- * Not proved here: that `up` executes the preview's steps, since resources that depend on lost ones fail one by one;
- * and losses without any copy, like the data of all monitors.
+ * Not proved here: that `up` executes the preview's steps, since resources that depend on lost ones
+ * fail one by one; and losses without any copy, like the data of all monitors.
  */
 import { beforeAll, expect, test } from "vitest";
 import { powerCut, served, theWebApp, visitsIn } from "../support/served";

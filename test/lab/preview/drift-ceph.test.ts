@@ -1,4 +1,7 @@
-/** Drift of Ceph, and random drift of the whole lab. CROFT_TEST_SEED and CROFT_DRIFTS choose other random drifts, and how many. */
+/**
+ * Drift of Ceph, and random drift of the whole lab. CROFT_TEST_SEED and CROFT_DRIFTS choose other
+ * random drifts, and how many.
+ */
 import { expect, test } from "vitest";
 import { randomDrifts } from "../support/drifts";
 import { Random } from "../support/random";

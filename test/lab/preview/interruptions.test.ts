@@ -1,7 +1,7 @@
 /**
- * Outside interference with a run, on a small separate site: every run either ends in one clear error or is continued,
- * and the next one completes. Not proved here: a kernel whose clock is wrong. Containers share the workstation's, so
- * the host's `date` is replaced instead.
+ * Outside interference with a run, on a small separate site: every run either ends in one clear
+ * error or is continued, and the next one completes. Not proved here: a kernel whose clock is
+ * wrong. Containers share the workstation's, so the host's `date` is replaced instead.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,7 +1,8 @@
 /**
- * The engine or its provider is killed at random points of a bring-up and of changes, on a small separate site. A later
- * run always completes, and nothing half done is left. CROFT_TEST_KILLS=NUMBER and CROFT_TEST_SEED=NUMBER choose other
- * points. Not proved here: the same in the cluster and storage layers, where cluster/worker-join-leave kills the engine.
+ * The engine or its provider is killed at random points of a bring-up and of changes, on a small
+ * separate site. A later run always completes, and nothing half done is left.
+ * CROFT_TEST_KILLS=NUMBER and CROFT_TEST_SEED=NUMBER choose other points. Not proved here: the same
+ * in the cluster and storage layers, where cluster/worker-join-leave kills the engine.
  */
 import { type ChildProcess, spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -82,7 +83,10 @@ async function killedRun({ victim, percent }: Point): Promise<boolean> {
   return code !== 0;
 }
 
-/** A run that completes first is repeated with an earlier point. @param undo gives the next run work to do */
+/**
+ * A run that completes first is repeated with an earlier point.
+ * @param undo gives the next run work to do
+ */
 async function expectKilled(
   { victim, percent }: Point,
   undo: () => Promise<unknown>,
@@ -98,7 +102,9 @@ async function recreateHosts(): Promise<void> {
   for (const command of ["down", "hosts"]) await site.lab(command);
 }
 
-/** Temporary files of interrupted writes, unfinished packages, and units that a dead run has left. */
+/**
+ * Temporary files of interrupted writes, unfinished packages, and units that a dead run has left.
+ */
 const HALF_DONE = `
 find / /var -xdev -name '.*.croft' 2>/dev/null
 dpkg --audit
@@ -116,7 +122,8 @@ describe("a change", () => {
     upSeconds = await timed(() => site.up());
   });
 
-  // Only every fifth is followed by a run that completes, so that the others start from half repaired sites.
+  // Only every fifth is followed by a run that completes, so that the others start from half
+  // repaired sites.
   test.each(changes.map((point, i) => ({ ...point, i })))(
     "with the $victim killed at $percent %",
     async ({ i, ...point }) => {

@@ -1,7 +1,8 @@
 /**
- * Pulumi and its plugins are killed at random moments around Helm's work, and one plain run finishes it. CROFT_TEST_KILLS=NUMBER and
- * CROFT_TEST_SEED=NUMBER choose other moments. The test creates a twin of one machine, and removes it. Not proved here: a change of
- * versions with its backup, which upgrades/application-upgrades and upgrades/postgres-upgrade interrupt.
+ * Pulumi and its plugins are killed at random moments around Helm's work, and one plain run
+ * finishes it. CROFT_TEST_KILLS=NUMBER and CROFT_TEST_SEED=NUMBER choose other moments. The test
+ * creates a twin of one machine, and removes it. Not proved here: a change of versions with its
+ * backup, which upgrades/application-upgrades and upgrades/postgres-upgrade interrupt.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,6 +1,7 @@
 /**
- * What `pulumi preview` prints without `npx croft`: its warnings, and how long it is with `--diff`. Deletions that destroy data need
- * Ceph, and are shown with a made-up kind in test/provider/effect-warnings.
+ * What `pulumi preview` prints without `npx croft`: its warnings, and how long it is with `--diff`.
+ * Deletions that destroy data need Ceph, and are shown with a made-up kind in
+ * test/provider/effect-warnings.
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,10 +1,10 @@
 /**
- * A preview shows what `up` does: for random changes of the inventory, of the machines, and of both at once, the engine
- * executes the steps that were shown, and each resource names the cause. CROFT_TEST_SEED chooses the changes, and
- * CROFT_LAB_STACK another stack.
+ * A preview shows what `up` does: for random changes of the inventory, of the machines, and of both
+ * at once, the engine executes the steps that were shown, and each resource names the cause.
+ * CROFT_TEST_SEED chooses the changes, and CROFT_LAB_STACK another stack.
  *
- * Not proved here: hosts that are added or removed, which cluster/worker-join-leave covers, and machines that change between preview and
- * update.
+ * Not proved here: hosts that are added or removed, which cluster/worker-join-leave covers, and
+ * machines that change between preview and update.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";

@@ -1,7 +1,8 @@
 /**
- * Applying the previous inventory again restores the previous site: after a change in every layer, each resource and
- * each host is as it was. Not proved here: a newer Kubernetes, which cannot be downgraded (upgrades/kubernetes-upgrade), and
- * sections that the lab's site does not have, which their own tests remove again.
+ * Applying the previous inventory again restores the previous site: after a change in every layer,
+ * each resource and each host is as it was. Not proved here: a newer Kubernetes, which cannot be
+ * downgraded (upgrades/kubernetes-upgrade), and sections that the lab's site does not have, which
+ * their own tests remove again.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -30,7 +31,10 @@ afterAll(async () => {
   await site.lab("hosts");
 });
 
-/** Resources with their inputs in clear text, except for what a read keeps for the next one, and the time of the run. */
+/**
+ * Resources with their inputs in clear text, except for what a read keeps for the next one, and the
+ * time of the run.
+ */
 async function described(): Promise<unknown> {
   const kinds = await loadKinds();
 
@@ -48,7 +52,10 @@ async function described(): Promise<unknown> {
   return Object.fromEntries(rows) as unknown;
 }
 
-/** Those of "$@" that no package has installed, linked to a file of its own or written in its postinst. */
+/**
+ * Those of "$@" that no package has installed, linked to a file of its own or written in its
+ * postinst.
+ */
 const OF_NO_PACKAGE = `
 for path; do
   target=$(readlink -f "$path")

@@ -1,7 +1,8 @@
 /**
- * No secret of the site is in clear text in anything that a run leaves or shows: the state, its backups and history,
- * the engine's output, event log and diagnostics, the provider's trace, process lists during the run, and temporary
- * files after it. Not proved here: the memory of the processes.
+ * No secret of the site is in clear text in anything that a run leaves or shows: the state, its
+ * backups and history, the engine's output, event log and diagnostics, the provider's trace,
+ * process lists during the run, and temporary files after it. Not proved here: the memory of the
+ * processes.
  */
 import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -26,7 +27,10 @@ beforeAll(async () => {
   secrets.push(/key = (\S+)/.exec(await site.on("node1", `cat ${adminKeyring}`))![1]!);
 });
 
-/** Damages files so that their secrets are written again: mesh keys, certificate authorities' keys, and Ceph's admin key. */
+/**
+ * Damages files so that their secrets are written again: mesh keys, certificate authorities' keys,
+ * and Ceph's admin key.
+ */
 const damage = `
 for file in /etc/wireguard/wg0.conf /etc/kubernetes/pki/ca.key /etc/kubernetes/pki/sa.key; do
   if [ -e "$file" ]; then echo '# damaged' >>"$file"; fi
@@ -34,8 +38,9 @@ done
 rm -f ${adminKeyring}`;
 
 /**
- * Command lines and environments of all processes, ten times a second until the stop file exists. One variable is left out:
- * Croft passes the admin key into Ceph's container in it, where only root can read it, as in the keyring.
+ * Command lines and environments of all processes, ten times a second until the stop file exists.
+ * One variable is left out: Croft passes the admin key into Ceph's container in it, where only root
+ * can read it, as in the keyring.
  */
 const watch = `
 rm -f /run/stop-watching

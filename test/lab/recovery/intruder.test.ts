@@ -1,6 +1,7 @@
 /**
- * An application makes links in its volumes, and a host alters the backup of the state. Croft 0.4.0 sets up the site that `init` writes.
- * The bucket is in test/components/data/backups/copy.test.ts, and a link that appears during a step in test/components/data/lifecycle/confine.test.ts.
+ * An application makes links in its volumes, and a host alters the backup of the state. Croft 0.4.0
+ * sets up the site that `init` writes. The bucket is in test/components/data/backups/copy.test.ts,
+ * and a link that appears during a step in test/components/data/lifecycle/confine.test.ts.
  */
 import { existsSync, rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * All storage hosts of a site are lost: first alone, under a node whose pods hang in the CephFS, and then with everything else. Each test
- * continues where the one before has ended. Not proved here: virtual disks, and repositories on the CephFS.
+ * All storage hosts of a site are lost: first alone, under a node whose pods hang in the CephFS,
+ * and then with everything else. Each test continues where the one before has ended. Not proved
+ * here: virtual disks, and repositories on the CephFS.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { ensureWorkstation } from "#lab/toolchain/workstation";

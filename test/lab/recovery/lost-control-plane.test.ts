@@ -1,6 +1,7 @@
 /**
- * docs/recovery.md on the site that `init` writes for three machines, which are all control planes. Each test continues where the one
- * before has ended. Not proved here: that the API answers meanwhile.
+ * docs/recovery.md on the site that `init` writes for three machines, which are all control planes.
+ * Each test continues where the one before has ended. Not proved here: that the API answers
+ * meanwhile.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {

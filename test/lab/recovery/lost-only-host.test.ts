@@ -1,6 +1,7 @@
 /**
- * The other events of docs/recovery.md, beginning with one machine whose backups are on a USB disk. Each test continues where the one
- * before has ended. Not proved here: a real disk, for which a folder is copied, and a provider's S3 server.
+ * The other events of docs/recovery.md, beginning with one machine whose backups are on a USB disk.
+ * Each test continues where the one before has ended. Not proved here: a real disk, for which a
+ * folder is copied, and a provider's S3 server.
  */
 import { execFileSync } from "node:child_process";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -96,7 +97,8 @@ test("one machine backs up to its USB disk", long, async () => {
   );
   writeFiles(site.user.path("datacentre/shop"), chart);
   site.edit({
-    // The claim is the provisioner's, as on older sites. storage/chart-volumes replaces a host with local ones.
+    // The claim is the provisioner's, as on older sites. storage/chart-volumes replaces a host with
+    // local ones.
     "volumes.localCharts": false,
     releases: {
       wiki: notes("1Gi"),

@@ -1,6 +1,7 @@
 /**
- * docs/recovery.md, typed into a terminal: the main machine and the workstation are lost together. Each test continues where the one
- * before has ended. Not proved here: an external backup server, and NFS.
+ * docs/recovery.md, typed into a terminal: the main machine and the workstation are lost together.
+ * Each test continues where the one before has ended. Not proved here: an external backup server,
+ * and NFS.
  */
 import { existsSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * The main machine of the site that `init` writes is replaced again and again, mostly while it runs. Croft 0.5.0 sets the site up.
- * Each test continues where the one before has ended. Not proved here: real disks, for which there are bind mounts.
+ * The main machine of the site that `init` writes is replaced again and again, mostly while it
+ * runs. Croft 0.5.0 sets the site up. Each test continues where the one before has ended. Not
+ * proved here: real disks, for which there are bind mounts.
  */
 import { randomBytes } from "node:crypto";
 import { rmSync } from "node:fs";

@@ -1,6 +1,7 @@
 /**
- * Three fresh machines get Kubernetes and Ceph from `init`. Each is then replaced, in another way, while a database is being written to.
- * Each test continues where the one before has ended. Not proved here: a recovery that takes hours, and a tiebreaker.
+ * Three fresh machines get Kubernetes and Ceph from `init`. Each is then replaced, in another way,
+ * while a database is being written to. Each test continues where the one before has ended. Not
+ * proved here: a recovery that takes hours, and a tiebreaker.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { guestbook } from "../support/applications";

@@ -1,6 +1,6 @@
 /**
- * `destroy` removes the site. Packages stay installed, as their kind says, but do not run. Of Croft's own folders, only
- * apt's lock file and the guard's script stay.
+ * `destroy` removes the site. Packages stay installed, as their kind says, but do not run. Of
+ * Croft's own folders, only apt's lock file and the guard's script stay.
  */
 import { beforeAll, expect, test } from "vitest";
 import { LabSite } from "../support/site";
@@ -11,7 +11,8 @@ beforeAll(async () => {
 });
 
 /**
- * One command for each thing that must be gone; each prints what is left of it. Locks and the guard's own script stay.
+ * One command for each thing that must be gone; each prints what is left of it. Locks and the
+ * guard's own script stay.
  */
 const leftovers = `
 ls -d /etc/kubernetes /var/lib/etcd /var/lib/kubelet /var/lib/ceph /etc/ceph /etc/wireguard/wg0* /etc/cni/net.d/*.conf* \\

@@ -1,7 +1,8 @@
 /**
- * docs/first-site.md, typed into the terminal of a new user, with the package of this checkout. The machines have password
- * login and sudo with a password, and only their addresses differ from the page. Not proved here: upstream's release pages,
- * registries and plugins, which the lab's mirror replaces, and a router's DHCP, for which the user's resolv.conf is edited.
+ * docs/first-site.md, typed into the terminal of a new user, with the package of this checkout. The
+ * machines have password login and sudo with a password, and only their addresses differ from the
+ * page. Not proved here: upstream's release pages, registries and plugins, which the lab's mirror
+ * replaces, and a router's DHCP, for which the user's resolv.conf is edited.
  */
 import { X509Certificate } from "node:crypto";
 import { appendFileSync, readFileSync, statSync } from "node:fs";
@@ -220,7 +221,8 @@ test("a dump of 100 MB is piped out and back in", async () => {
     `print("sum", hashlib.sha256(b"".join(hashlib.sha256(row).digest() for row, in db.execute("select * from t"))).hexdigest(), file=sys.stderr)'`;
   const fill =
     'db.executescript("create table t (b);" + "insert into t values (randomblob(1000000));" * 100)';
-  // A login shell that greets must not get into the dump, and a reader that is slow must get all of it.
+  // A login shell that greets must not get into the dump, and a reader that is slow must get all of
+  // it.
   await machines.on("nuc", "sed -i '1i echo Welcome' ~me/.bashrc");
   const shown = await user.type(`set -o pipefail
 ${python(`${fill}; sys.stdout.buffer.write(db.serialize())`)} | { head -c 90000000; sleep 8; cat; } >~/dump

@@ -1,6 +1,6 @@
 /**
- * From bare hosts to the web app, and empty previews after that. Not proved here: what a container cannot have: its own
- * kernel, kernel mounts of CephFS, real disks.
+ * From bare hosts to the web app, and empty previews after that. Not proved here: what a container
+ * cannot have: its own kernel, kernel mounts of CephFS, real disks.
  */
 import { beforeAll, expect, test } from "vitest";
 import { expectLockedCeph } from "../support/ceph-images";

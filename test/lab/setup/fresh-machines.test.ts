@@ -1,6 +1,7 @@
 /**
- * `croft init` on machines as different installers leave them. Simulated: a lid is a line in /proc/bus/input/devices, and a Pi has a
- * cmdline.txt and hides its cgroups from sshd until it reboots. Not proved here: that logind and a Pi's firmware obey these files.
+ * `croft init` on machines as different installers leave them. Simulated: a lid is a line in
+ * /proc/bus/input/devices, and a Pi has a cmdline.txt and hides its cgroups from sshd until it
+ * reboots. Not proved here: that logind and a Pi's firmware obey these files.
  */
 import { existsSync, mkdirSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -136,7 +137,8 @@ test("known machines that are prepared need no terminal, also behind a jump host
   });
 });
 
-// Broken by: contacting the machines, or by adding sections, for a command line that scripts already use.
+// Broken by: contacting the machines, or by adding sections, for a command line that scripts
+// already use.
 test("a script that names its hosts gets the minimal inventory", async () => {
   await user.type(`npx croft init plain a=${laptop} </dev/null`);
   expect(Object.keys(written("plain"))).toEqual([

@@ -1,4 +1,7 @@
-/** docs/growing.md: one machine becomes two, and then three with Ceph, under MariaDB and a chart's PostgreSQL. */
+/**
+ * docs/growing.md: one machine becomes two, and then three with Ceph, under MariaDB and a chart's
+ * PostgreSQL.
+ */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";

@@ -1,6 +1,6 @@
 /**
- * The lab's site in a folder of its own, with Croft installed from its package. Not proved here: an installation from a
- * registry, and Pulumi's own plugins.
+ * The lab's site in a folder of its own, with Croft installed from its package. Not proved here: an
+ * installation from a registry, and Pulumi's own plugins.
  */
 import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";

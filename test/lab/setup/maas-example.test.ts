@@ -1,4 +1,7 @@
-/** The example `maas`, unedited and with plain `pulumi`. Its twin has no MaaS: `setup/maas` covers that. */
+/**
+ * The example `maas`, unedited and with plain `pulumi`. Its twin has no MaaS: `setup/maas` covers
+ * that.
+ */
 import { afterAll, expect, test } from "vitest";
 import { ExampleSite } from "../support/example-site";
 

@@ -1,7 +1,7 @@
 /**
- * Machines without a system become a cluster, and one of them is reinstalled. A simulator of MaaS makes a container of the
- * twin for each machine that it installs. The test creates this twin, and removes it. Not proved here: a real MaaS, Ubuntu,
- * and cloud-init.
+ * Machines without a system become a cluster, and one of them is reinstalled. A simulator of MaaS
+ * makes a container of the twin for each machine that it installs. The test creates this twin, and
+ * removes it. Not proved here: a real MaaS, Ubuntu, and cloud-init.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * The example `optiplex` with plain `pulumi`, on five of its eight hosts. Each test continues where the one before has ended. Not
- * proved here: a quorum of control planes, the smart plugs, the UPS and the bucket, and without the internet Grafana.
+ * The example `optiplex` with plain `pulumi`, on five of its eight hosts. Each test continues where
+ * the one before has ended. Not proved here: a quorum of control planes, the smart plugs, the UPS
+ * and the bucket, and without the internet Grafana.
  */
 import { Resolver } from "node:dns/promises";
 import { afterAll, expect, test } from "vitest";
@@ -115,7 +116,8 @@ test("the other balancer takes over when the active one loses power", long, asyn
   await expect.poll(() => publish("cellar", "13.5"), patiently).toBe("");
   await temperature().toBe("13.5");
   await example.site.lab("fault", "start", active!);
-  // Pulumi uses the first balancer's own address, which serves the API once that host is back in the mesh.
+  // Pulumi uses the first balancer's own address, which serves the API once that host is back in
+  // the mesh.
   const readiness = "curl -sk -m 10 https://127.0.0.1:6443/readyz || true";
   await expect.poll(() => example.site.on(active!, readiness), patiently).toBe("ok");
   await expect.poll(activeBalancers, patiently).toHaveLength(1);

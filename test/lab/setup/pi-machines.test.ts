@@ -1,7 +1,9 @@
 /**
- * The header of stacks/pi.yaml, followed by a new user whose machines have password logins. Only the file's addresses are edited. An
- * overlay supplies what containers lack: their architecture, the lab's mirror and lock file, and the twin's substitutes for NFS, Drupal and
- * Grafana. Simulated: rpi-swap, by a generator of the same timer. Not proved here: arm64, and Raspberry Pi OS itself.
+ * The header of stacks/pi.yaml, followed by a new user whose machines have password logins. Only
+ * the file's addresses are edited. An overlay supplies what containers lack: their architecture,
+ * the lab's mirror and lock file, and the twin's substitutes for NFS, Drupal and Grafana.
+ * Simulated: rpi-swap, by a generator of the same timer. Not proved here: arm64, and Raspberry Pi
+ * OS itself.
  */
 import { mkdirSync, readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

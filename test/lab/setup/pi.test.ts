@@ -1,6 +1,6 @@
 /**
- * The example `pi`, unedited and with plain `pulumi`. Each test continues where the one before has ended. Not proved here: arm64 and
- * NFS, and without the internet Drupal and Grafana.
+ * The example `pi`, unedited and with plain `pulumi`. Each test continues where the one before has
+ * ended. Not proved here: arm64 and NFS, and without the internet Drupal and Grafana.
  */
 import { afterAll, expect, test } from "vitest";
 import { quote } from "#provider/shell-file";

@@ -1,7 +1,8 @@
 /**
- * Two stacks in one project, with nothing but `pulumi` after `init` and `lock`. The passphrase of `home` is typed at Pulumi's prompt
- * in its first and its last run, and exported otherwise. Croft's commands appear only where they have to refuse, and for `recover`.
- * Each test continues where the one before has ended.
+ * Two stacks in one project, with nothing but `pulumi` after `init` and `lock`. The passphrase of
+ * `home` is typed at Pulumi's prompt in its first and its last run, and exported otherwise. Croft's
+ * commands appear only where they have to refuse, and for `recover`. Each test continues where the
+ * one before has ended.
  */
 import { execSync } from "node:child_process";
 import { cpSync, symlinkSync } from "node:fs";
@@ -181,7 +182,10 @@ test("a copied stack is refused, and its destroy leaves the site as it is", long
   expect(await site.rows([book])).toEqual({ [book]: ["first"] });
 });
 
-/** Follows the refusals after the stack file has lost `secretSeed`. @param reason why Croft generates none */
+/**
+ * Follows the refusals after the stack file has lost `secretSeed`.
+ * @param reason why Croft generates none
+ */
 async function loseSeed(reason: string): Promise<void> {
   const complete = site.user.read(stackFile);
   await pulumi("config rm croft:secretSeed");

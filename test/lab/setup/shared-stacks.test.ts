@@ -1,6 +1,6 @@
 /**
- * `home` and `staging` on shared YAML and TypeScript, as docs/stacks.md and docs/library.md describe it, from an installed package.
- * Each test continues where the one before has ended.
+ * `home` and `staging` on shared YAML and TypeScript, as docs/stacks.md and docs/library.md
+ * describe it, from an installed package. Each test continues where the one before has ended.
  */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -40,7 +40,10 @@ import { notebook } from "../components/notebook";
 export default ({ domain }: Stack): Inventory => ({ releases: { todo: notebook("todo", domain) } });
 `;
 
-/** @param key the name of the resource that makes the secret @param file that of the resource for the greeting */
+/**
+ * @param key the name of the resource that makes the secret
+ * @param file that of the resource for the greeting
+ */
 const programOf = (key: string, file: string) => `import { PrivateKey } from "@pulumi/tls";
 import { datacentre, HostFile, HostPackages, HostUnit } from "croft/sdk";
 

@@ -1,7 +1,7 @@
 /**
- * One machine without a balancer or shared files runs an application and its database, and finds their data again when it is
- * destroyed and recreated. The test creates this twin, and removes it. Not proved here: the official images, and a second
- * node, since containers have no NFS.
+ * One machine without a balancer or shared files runs an application and its database, and finds
+ * their data again when it is destroyed and recreated. The test creates this twin, and removes it.
+ * Not proved here: the official images, and a second node, since containers have no NFS.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -131,7 +131,8 @@ test("an object that exists but is not in the state is adopted", async () => {
   expect(await site.preview()).toEqual([]);
 });
 
-// The database takes its password only when its folder is empty, so another one would lock the application out.
+// The database takes its password only when its folder is empty, so another one would lock the
+// application out.
 test(
   "destroyed and recreated, the site opens its database with the same password",
   long,

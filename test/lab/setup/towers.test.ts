@@ -1,4 +1,7 @@
-/** The example `towers` with plain `pulumi`, and one disk in each tower. Not proved here, without the internet: Jellyfin. */
+/**
+ * The example `towers` with plain `pulumi`, and one disk in each tower. Not proved here, without
+ * the internet: Jellyfin.
+ */
 import { afterAll, expect, test } from "vitest";
 import { ExampleSite } from "../support/example-site";
 

@@ -1,6 +1,7 @@
 /**
- * The example `trio` with plain `pulumi`, and one small member each of Kafka and Cassandra: `applications/kafka` and
- * `applications/cassandra` have three. Not proved here, without the internet: Kafka UI.
+ * The example `trio` with plain `pulumi`, and one small member each of Kafka and Cassandra:
+ * `applications/kafka` and `applications/cassandra` have three. Not proved here, without the
+ * internet: Kafka UI.
  */
 import { afterAll, expect, test } from "vitest";
 import { ExampleSite } from "../support/example-site";

@@ -1,6 +1,7 @@
 /**
- * What two hosts with ceph-fuse read of each other's writes. Run it on a lab with Debian 13 too, whose ceph-fuse has another
- * libfuse. Not proved here: the kernel's driver, and writes that happen at the same time.
+ * What two hosts with ceph-fuse read of each other's writes. Run it on a lab with Debian 13 too,
+ * whose ceph-fuse has another libfuse. Not proved here: the kernel's driver, and writes that happen
+ * at the same time.
  */
 import { beforeAll } from "vitest";
 import { consistencyTests, mounterOf } from "../support/cephfs/matrix";

@@ -1,6 +1,6 @@
 /**
- * Local volumes of charts, and on a second disk, on the site that `init` writes. Each test continues where the one before has ended. The
- * disk is a bind mount in /etc/fstab.
+ * Local volumes of charts, and on a second disk, on the site that `init` writes. Each test
+ * continues where the one before has ended. The disk is a bind mount in /etc/fstab.
  */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { applicationRecipes } from "#lab/mirror/images/applications/recipes";

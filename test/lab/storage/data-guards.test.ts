@@ -1,4 +1,7 @@
-/** Edits of the inventory that would cost an application its data, and what preview, backup and status make of them. */
+/**
+ * Edits of the inventory that would cost an application its data, and what preview, backup and
+ * status make of them.
+ */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { book, DataSite, type Inventory, shellRelease } from "../support/data-site";
 import { eventually, LabSite } from "../support/site";

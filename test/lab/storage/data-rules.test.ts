@@ -1,4 +1,7 @@
-/** No backup or edit loses data on the site that `init` writes. The edits are applied with plain Pulumi, and each advice is followed. */
+/**
+ * No backup or edit loses data on the site that `init` writes. The edits are applied with plain
+ * Pulumi, and each advice is followed.
+ */
 import { resolve } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { applicationRecipes } from "#lab/mirror/images/applications/recipes";

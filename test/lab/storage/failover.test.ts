@@ -1,6 +1,7 @@
 /**
- * A node is lost under a database that is being written to. Each node here is also a control plane, and has a monitor and an
- * OSD. Not proved here: the kernel's CephFS driver, and the pauses, which test/components/storage/python has.
+ * A node is lost under a database that is being written to. Each node here is also a control plane,
+ * and has a monitor and an OSD. Not proved here: the kernel's CephFS driver, and the pauses, which
+ * test/components/storage/python has.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -59,7 +60,9 @@ async function expectIntact(): Promise<void> {
   await expectOneWriter(data);
 }
 
-/** Waits until Ceph can spare a host, and puts the application beside the active metadata server. */
+/**
+ * Waits until Ceph can spare a host, and puts the application beside the active metadata server.
+ */
 async function chooseNode(): Promise<string> {
   await expect
     .poll(() => ceph("node1", "health detail"), patiently)
@@ -100,7 +103,8 @@ const writesAfter = (node: string, text: string) =>
 
 const remount = "systemctl restart croft-cephfs-home; sleep 5";
 
-// Broken by: a taint alone; an eviction alone; blocklisting the host's address, which ends its metadata server.
+// Broken by: a taint alone; an eviction alone; blocklisting the host's address, which ends its
+// metadata server.
 test("a node that reaches Ceph but not the API is fenced, and rejoins by itself", async () => {
   const node = await failOver(failures.apiCut, "cut off from the API", 60);
   expect(await writesAfter(node, ":")).toBe("no\n");

@@ -1,6 +1,7 @@
 /**
- * A local volume beside one on CephFS, and moves between the two kinds, on one node. The test creates this twin, and removes it.
- * Each test continues where the one before has ended. storage/local-volumes has what needs two nodes.
+ * A local volume beside one on CephFS, and moves between the two kinds, on one node. The test
+ * creates this twin, and removes it. Each test continues where the one before has ended.
+ * storage/local-volumes has what needs two nodes.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";

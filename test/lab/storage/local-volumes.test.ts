@@ -1,6 +1,7 @@
 /**
- * A MariaDB on a local volume, on the site that `init` writes. The test creates this twin, and removes it. Each test
- * continues where the one before has ended. storage/local-and-shared has local volumes beside shared ones.
+ * A MariaDB on a local volume, on the site that `init` writes. The test creates this twin, and
+ * removes it. Each test continues where the one before has ended. storage/local-and-shared has
+ * local volumes beside shared ones.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

@@ -1,6 +1,6 @@
 /**
- * What a node does for its pods by itself: at a reboot, with a dead mount, and with a wildcard in its search domain. The reboot
- * of a machine with its own kernel is in test/kernel.
+ * What a node does for its pods by itself: at a reboot, with a dead mount, and with a wildcard in
+ * its search domain. The reboot of a machine with its own kernel is in test/kernel.
  */
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { DataSite, shellRelease } from "../support/data-site";

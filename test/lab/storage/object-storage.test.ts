@@ -1,7 +1,7 @@
 /**
- * A common S3 client uses the object storage. Gateways, pools and users that somebody has changed by hand are shown and repaired, and
- * removing a user keeps its buckets. Not proved here: that the internet does not reach it, for which the firewall has
- * network/firewall.
+ * A common S3 client uses the object storage. Gateways, pools and users that somebody has changed
+ * by hand are shown and repaired, and removing a user keeps its buckets. Not proved here: that the
+ * internet does not reach it, for which the firewall has network/firewall.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -132,8 +132,8 @@ test("a gateway that was stopped is shown, and started", () =>
     {
       title: "a gateway stopped",
       host: "node2",
-      // That of 20.2.4 hangs in its shutdown and is killed before it signs off, so Ceph misses it only after a minute
-      // (`mgr_service_beacon_grace`).
+      // That of 20.2.4 hangs in its shutdown and is killed before it signs off, so Ceph misses it
+      // only after a minute (`mgr_service_beacon_grace`).
       command: `${stopUnits("ceph-*@rgw.objects.*")}; sleep 75`,
       rows: [row("croft:storage:CephService", "storage-objects", "hosts[1]")],
     },

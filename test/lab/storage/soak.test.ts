@@ -1,9 +1,10 @@
 /**
- * Two applications write numbered rows to their databases, one on CephFS and one on a local volume, while one
- * disruption follows another. The lab is declared to survive the loss of one node, so each waits until the site has recovered
- * from the one before. Each kind of disruption happens once. CROFT_TEST_SEED=NUMBER chooses another schedule, and
- * CROFT_SOAK_MINUTES=60 goes on for an hour. Not proved here: that rows have reached a local disk, since a crashed
- * container keeps the kernel's page cache.
+ * Two applications write numbered rows to their databases, one on CephFS and one on a local volume,
+ * while one disruption follows another. The lab is declared to survive the loss of one node, so
+ * each waits until the site has recovered from the one before. Each kind of disruption happens
+ * once. CROFT_TEST_SEED=NUMBER chooses another schedule, and CROFT_SOAK_MINUTES=60 goes on for an
+ * hour. Not proved here: that rows have reached a local disk, since a crashed container keeps the
+ * kernel's page cache.
  */
 import { afterAll, beforeAll, expect, onTestFailed, test } from "vitest";
 import { seedOr } from "../../support/seed";

@@ -1,6 +1,7 @@
 /**
- * Two storage hosts and a rented server: a site with one monitor gets three, and then each host loses its power in turn while
- * files are written. The test creates this twin, and removes it. It prints figures for docs/benchmarks.md, so run it without a lab.
+ * Two storage hosts and a rented server: a site with one monitor gets three, and then each host
+ * loses its power in turn while files are written. The test creates this twin, and removes it. It
+ * prints figures for docs/benchmarks.md, so run it without a lab.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -78,13 +79,17 @@ test(
   },
 );
 
-/** The ids of the clients that have the filesystem mounted. One that is evicted comes back with another. */
+/**
+ * The ids of the clients that have the filesystem mounted. One that is evicted comes back with
+ * another.
+ */
 async function sessions(): Promise<number[]> {
   const listed = (await ceph("a8", "tell mds.home:0 session ls")) as { id: number }[];
   return listed.map(({ id }) => id).sort();
 }
 
-// Broken by: timeouts so short that they evict a busy Raspberry Pi, which loses what it has not written yet.
+// Broken by: timeouts so short that they evict a busy Raspberry Pi, which loses what it has not
+// written yet.
 test("a slow host keeps its mount, also while the metadata server changes", long, async () => {
   const before = await sessions();
   expect(before).toHaveLength(2);

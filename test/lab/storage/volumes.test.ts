@@ -1,6 +1,6 @@
 /**
- * A chart like any other gets its volumes, keeps them when a host dies, and leaves its data until the inventory gives them up. Not
- * proved here: the kernel's driver for CephFS.
+ * A chart like any other gets its volumes, keeps them when a host dies, and leaves its data until
+ * the inventory gives them up. Not proved here: the kernel's driver for CephFS.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

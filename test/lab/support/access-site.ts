@@ -84,8 +84,8 @@ export function declareAllMachines(): void {
 }
 
 /**
- * A web server that answers with what it was told about the user. At /auth, it is a service for forward authentication that
- * knows one cookie. @see authelia.com, "Proxy Authorization"
+ * A web server that answers with what it was told about the user. At /auth, it is a service for
+ * forward authentication that knows one cookie. @see authelia.com, "Proxy Authorization"
  */
 export const echoServer = `
 from http.server import *
@@ -105,7 +105,10 @@ class Echo(BaseHTTPRequestHandler):
 ThreadingHTTPServer(("", 8070), Echo).serve_forever()
 `;
 
-/** Sends a datagram to every UDP port of an address, and prints the TCP ports that accept a connection. */
+/**
+ * Sends a datagram to every UDP port of an address, and prints the TCP ports that accept a
+ * connection.
+ */
 export const tryAllPorts = `
 import select, socket, sys
 datagrams = socket.socket(type=socket.SOCK_DGRAM)
@@ -124,7 +127,10 @@ for first in range(1, 65536, 900):
     for one, _ in ports.values(): one.close()
 `;
 
-/** A provider of dynamic DNS with one account. @see help.dyn.com, "Perform Update" and "Return Codes" */
+/**
+ * A provider of dynamic DNS with one account.
+ * @see help.dyn.com, "Perform Update" and "Return Codes"
+ */
 export class DynDnsProvider {
   /** The addresses of names. */
   readonly records = new Map<string, string>();

@@ -5,7 +5,10 @@ import { stderrProgress } from "#lab/progress";
 import { ensureWorkstation } from "#lab/toolchain/workstation";
 import { certifiedFor } from "../../support/certificate";
 
-/** Pebble, Let's Encrypt's own server for tests, on the workstation. To it, all names lead to the same host. */
+/**
+ * Pebble, Let's Encrypt's own server for tests, on the workstation. To it, all names lead to the
+ * same host.
+ */
 export class AcmeServer {
   private constructor(
     private readonly programs: readonly ChildProcess[],

@@ -1,6 +1,6 @@
 /**
- * Releases of the applications that the lab can build, as inventory fields. After writing one into the inventory, call
- * `site.lab("hosts")`: the mirror gets only the images that a site names.
+ * Releases of the applications that the lab can build, as inventory fields. After writing one into
+ * the inventory, call `site.lab("hosts")`: the mirror gets only the images that a site names.
  */
 import { readFileSync } from "node:fs";
 import { parse } from "yaml";
@@ -15,8 +15,9 @@ export const mosquitto = {
 };
 
 /**
- * An application and its database, with a generated password. At port 8080 of `guestbook`, a POST adds its body as a line,
- * and every answer is "Guestbook\n" and all lines. While the database refuses, it is status 503 and the reason.
+ * An application and its database, with a generated password. At port 8080 of `guestbook`, a POST
+ * adds its body as a line, and every answer is "Guestbook\n" and all lines. While the database
+ * refuses, it is status 503 and the reason.
  */
 export const guestbook = {
   secrets: { password: "generated" },

@@ -2,7 +2,10 @@ import { expect } from "vitest";
 import type { LabSite } from "./site";
 import { askForRows } from "./rows";
 
-/** Works with the release `book`, a `guestbook`, on a small site whose control plane is the host `one`. */
+/**
+ * Works with the release `book`, a `guestbook`, on a small site whose control plane is the host
+ * `one`.
+ */
 export function bookOn(site: () => LabSite, stack: string) {
   const croftLine = (...args: readonly string[]) => [
     "dist/program/croft.js",

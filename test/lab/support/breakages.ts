@@ -52,8 +52,8 @@ printf '%s' '${unitText}' >/etc/systemd/system/${unit}; systemctl daemon-reload;
 };
 
 /**
- * A running tunnel whose routes come before those of any other link. Restoring the old state restarts it, as another
- * link.
+ * A running tunnel whose routes come before those of any other link. Restoring the old state
+ * restarts it, as another link.
  */
 const TUNNEL = "wg-quick@cut.service";
 const TUNNEL_RUNS = {
@@ -101,8 +101,8 @@ export const BREAKAGES: readonly Breakage[] = [
     },
   },
   {
-    // Broken by: restoring all links with one command, which ends at the tunnel, by then another link, and leaves eth0
-    // without routes.
+    // Broken by: restoring all links with one command, which ends at the tunnel, by then another
+    // link, and leaves eth0 without routes.
     what: "the workstation led into a tunnel",
     ...TUNNEL_RUNS,
     change: (b) => byTunnel(b, 'ip route replace "$workstation/32" dev cut'),

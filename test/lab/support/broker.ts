@@ -7,7 +7,10 @@ export const broker = {
   address: "10.77.0.241",
   /** The only other address that MetalLB has. */
   spare: "10.77.0.242",
-  /** MetalLB ranks nodes by a hash of their name and the address. This one is last, so the broker outlives the announcer. */
+  /**
+   * MetalLB ranks nodes by a hash of their name and the address. This one is last, so the broker
+   * outlives the announcer.
+   */
   host: "node2",
 } as const;
 
@@ -47,7 +50,8 @@ async function announcer(site: LabSite): Promise<string> {
 }
 
 /**
- * Switches off the node that announces the broker's address, while a new client comes four times a second, and starts it again.
+ * Switches off the node that announces the broker's address, while a new client comes four times a
+ * second, and starts it again.
  * @returns the longest time without an answer in seconds, up to 20 seconds after the first new one
  */
 export async function longestGap(site: LabSite): Promise<number> {

@@ -1,4 +1,7 @@
-/** Debian's Chromium without a window, for what only a browser shows: logins, cookies, redirects and trust in the site's CA. */
+/**
+ * Debian's Chromium without a window, for what only a browser shows: logins, cookies, redirects and
+ * trust in the site's CA.
+ */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -15,13 +18,15 @@ export interface BrowserArgs {
   readonly address?: string;
   /** In place of those two: a command that runs Chromium with a resolver that knows the names. */
   readonly launcher?: string;
-  /** The root certificate as PEM: the stack output `webAuthority`. @default absent: for plain HTTP */
+  /**
+   * The root certificate as PEM: the stack output `webAuthority`. @default absent: for plain HTTP
+   */
   readonly authority?: string;
 }
 
 /**
- * Gives `use` a tab in a new profile, and closes the browser afterwards. Certificates are verified. Installs Chromium if it
- * is missing.
+ * Gives `use` a tab in a new profile, and closes the browser afterwards. Certificates are verified.
+ * Installs Chromium if it is missing.
  * @throws Error of `use`, with the URL and the text of the tab at that moment
  */
 export async function withBrowser<T>(

@@ -6,7 +6,10 @@ export interface Blow {
   /** A host, or "workstation" for commands that run there. */
   readonly host: string;
   readonly command: string;
-  /** "KIND NAME" of resources that the preview must show. Others may show as well, because they fail without these. */
+  /**
+   * "KIND NAME" of resources that the preview must show. Others may show as well, because they fail
+   * without these.
+   */
   readonly shown: readonly string[];
 }
 
@@ -32,8 +35,8 @@ const folders: readonly Blow[] = [
   gone("/etc/cni /opt/cni", "node1", "kubernetes:ControlPlane kubernetes-node1"),
   gone("/usr/local/bin", "node3", "host:Artifact kubernetes-node3-containerd"),
   gone("/etc/ceph", "node1", "storage:CephHost storage-node1"),
-  // This includes the links of enabled units, without notifying systemd. SSH's are kept, since removing them
-  // locks everybody out.
+  // This includes the links of enabled units, without notifying systemd. SSH's are kept, since
+  // removing them locks everybody out.
   blow(
     "/etc/systemd/system gone from node2, but for SSH",
     "node2",

@@ -2,7 +2,10 @@ import { expect } from "vitest";
 import { nodes } from "./served";
 import type { LabSite } from "./site";
 
-/** Checks that cephadm's configuration and every daemon's container name the tag, which each host has given to the locked image. */
+/**
+ * Checks that cephadm's configuration and every daemon's container name the tag, which each host
+ * has given to the locked image.
+ */
 export async function expectLockedCeph(site: LabSite): Promise<void> {
   const images = (await site.resources()).filter(({ kind }) => kind === "croft:storage:CephImage");
   const { reference, digest } = images[0]!.inputs as { reference: string; digest: string };

@@ -1,7 +1,10 @@
 import { quote } from "#provider/shell-file";
 import type { LabSite } from "./site";
 
-/** Answers HTTP on the ports in its arguments, at all addresses, with $STATUS or else 200, which a request with a cookie always gets. In Perl, which every Debian has. */
+/**
+ * Answers HTTP on the ports in its arguments, at all addresses, with $STATUS or else 200, which a
+ * request with a cookie always gets. In Perl, which every Debian has.
+ */
 export const server = String.raw`use IO::Socket::IP;
 $SIG{PIPE} = "IGNORE";
 $SIG{TERM} = sub { exit };
@@ -30,8 +33,8 @@ for my $target (@ARGV) {
 `;
 
 /**
- * What becomes of a TCP connection from the container that is named like its release to each target: "open", "dropped", or
- * the error, such as a name that does not resolve.
+ * What becomes of a TCP connection from the container that is named like its release to each
+ * target: "open", "dropped", or the error, such as a name that does not resolve.
  * @param targets "HOST:PORT" by a name that the result uses too
  */
 export async function connections(

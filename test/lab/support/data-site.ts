@@ -58,7 +58,10 @@ function addBook(document: Inventory): void {
   document.setIn(["releases", "book"], document.createNode(book));
 }
 
-/** A site with `web`, `backups` and the release `book`, for tests of what happens to an application's data. */
+/**
+ * A site with `web`, `backups` and the release `book`, for tests of what happens to an
+ * application's data.
+ */
 export class DataSite {
   private readonly inventory: string;
   private readonly original: string;
@@ -86,7 +89,10 @@ export class DataSite {
     return data;
   }
 
-  /** Creates a site of the node `node1` and the host `gate`, which keeps the backups. `LabSite.remove` removes it. */
+  /**
+   * Creates a site of the node `node1` and the host `gate`, which keeps the backups.
+   * `LabSite.remove` removes it.
+   */
   static async own(stack: string, change?: (document: Inventory) => void): Promise<DataSite> {
     const roles = { node1: ["control-plane", "worker"], gate: [] };
     const document = parseDocument(inventoryOf(stack, roles, { kubernetes }));
@@ -105,7 +111,10 @@ export class DataSite {
     return () => writeFileSync(this.inventory, before);
   }
 
-  /** Returns to the lab's own inventory, and removes the data and backups of releases that only the test had. */
+  /**
+   * Returns to the lab's own inventory, and removes the data and backups of releases that only the
+   * test had.
+   */
   async close(...releases: readonly string[]): Promise<void> {
     writeFileSync(this.inventory, this.original);
     await this.site.up();
@@ -154,7 +163,10 @@ export class DataSite {
       .map(({ problem, advice }) => `${problem} | ${advice}`);
   }
 
-  /** The rows of `book`, after adding this one. It tries for a minute, since a Service learns of a new pod with a delay. */
+  /**
+   * The rows of `book`, after adding this one. It tries for a minute, since a Service learns of a
+   * new pod with a delay.
+   */
   async rows(line?: string): Promise<string[]> {
     const ask = (...more: string[]) =>
       this.site.run("curl", [

@@ -3,8 +3,8 @@ import { digitalLoggersSimulator, type Outlets } from "../../devices/simulators"
 import type { Machines } from "./machines";
 
 /**
- * A twin's overlay with a simulated MaaS, and without the host keys of the machines that it installs: theirs are those that
- * the inventory pins.
+ * A twin's overlay with a simulated MaaS, and without the host keys of the machines that it
+ * installs: theirs are those that the inventory pins.
  */
 export function withMaas(overlay: string, url: string, machines: readonly string[]): string {
   const document = parseDocument(overlay);

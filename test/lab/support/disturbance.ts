@@ -1,4 +1,6 @@
-/** Drift on a host of stack `small` that gives the next run many resources to repair, in all layers. */
+/**
+ * Drift on a host of stack `small` that gives the next run many resources to repair, in all layers.
+ */
 export const DISTURB = `
 rm -f /etc/hosts /etc/wireguard/wg0.conf /etc/wireguard/wg0.d/laptop.conf
 systemctl stop chrony

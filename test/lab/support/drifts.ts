@@ -133,7 +133,8 @@ const ways: Readonly<Record<string, Ways>> = {
     const from = random.pick(Object.keys(hosts));
     const { publicKey, allowedIps } = hosts[from]!;
     const set = `wg set ${name} peer ${publicKey}`;
-    // The kernel routes an address to one peer only, so two drifts on one host must not use the same one.
+    // The kernel routes an address to one peer only, so two drifts on one host must not use the
+    // same one.
     const stray = `198.18.${random.next(256)}.${random.next(256)}/32`;
     const more = [...allowedIps, stray];
     return [

@@ -10,7 +10,10 @@ export class ExampleSite {
   site!: LabSite;
   private readonly inventory: string;
 
-  /** @param reductions what two cores need, by path: `{ "storage.replicas": 2 }`. `undefined` removes a field. */
+  /**
+   * @param reductions what two cores need, by path: `{ "storage.replicas": 2 }`. `undefined`
+   * removes a field.
+   */
   constructor(
     readonly stack: string,
     private readonly reductions: Readonly<Record<string, unknown>> = {},
@@ -18,7 +21,10 @@ export class ExampleSite {
     this.inventory = readFileSync(`stacks/${stack}.yaml`, "utf8");
   }
 
-  /** Runs `npx croft lab --stack STACK`, which ends with `pulumi up`. @returns the fields that it lists as replaced or left out */
+  /**
+   * Runs `npx croft lab --stack STACK`, which ends with `pulumi up`.
+   * @returns the fields that it lists as replaced or left out
+   */
   async raise(): Promise<string[]> {
     const reduced = parseDocument(this.inventory);
     for (const [path, value] of Object.entries(this.reductions)) {
@@ -43,7 +49,10 @@ export class ExampleSite {
     return (await Twin.existing(this.stack)).host(host).address;
   }
 
-  /** The targets that Prometheus has not reached in its last attempt. @param host the monitoring host */
+  /**
+   * The targets that Prometheus has not reached in its last attempt.
+   * @param host the monitoring host
+   */
   async unreachedTargets(host: string): Promise<object[]> {
     const url = new URL("/api/v1/query", await this.site.output("prometheus")).href;
     // In the lab's image of Ceph, the standby manager serves no metrics.
@@ -59,7 +68,10 @@ export class ExampleSite {
     return data.result.filter(({ value }) => value[1] !== "1").map(({ metric }) => metric);
   }
 
-  /** A web app's answer, with the site's own root certificate. @param address of the server that is asked */
+  /**
+   * A web app's answer, with the site's own root certificate.
+   * @param address of the server that is asked
+   */
   async visit(host: string, address: string, ...options: readonly string[]): Promise<string> {
     const resolve = `--resolve ${host}:443:${address}`;
     return this.site.on(

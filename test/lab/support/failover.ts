@@ -5,7 +5,10 @@ import type { LabSite } from "./site";
 export const nodes = ["node1", "node2", "node3"];
 export const patiently = { timeout: 420_000, interval: 3000 };
 
-/** A container of `book` that logs its pod's name. Unlike a database, it takes no lock, and goes on after errors. */
+/**
+ * A container of `book` that logs its pod's name. Unlike a database, it takes no lock, and goes on
+ * after errors.
+ */
 export const witness = shellRelease("while :; do echo $HOSTNAME >>/data/log; sleep 1; done");
 
 export interface Failure {

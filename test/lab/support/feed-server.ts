@@ -23,7 +23,9 @@ export class FeedServer {
     return `${this.origin}/feed.xml`;
   }
 
-  /** Adds entries, each newer than those before it. @param titles without XML's special characters */
+  /**
+   * Adds entries, each newer than those before it. @param titles without XML's special characters
+   */
   publish(...titles: readonly string[]): void {
     this.titles.push(...titles);
   }

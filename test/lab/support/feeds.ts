@@ -1,4 +1,7 @@
-/** Miniflux on PostgreSQL 17 with pgvector, on the site that `init` writes, for a test and a benchmark. */
+/**
+ * Miniflux on PostgreSQL 17 with pgvector, on the site that `init` writes, for a test and a
+ * benchmark.
+ */
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { parse, stringify } from "yaml";
@@ -93,7 +96,10 @@ export class FeedsSite {
       `k() { kubectl --kubeconfig /etc/kubernetes/admin.conf -n feeds "$@"; }; ${text}`,
     );
 
-  /** The longest time in which Miniflux did not reach its database, during some work and until it does again. */
+  /**
+   * The longest time in which Miniflux did not reach its database, during some work and until it
+   * does again.
+   */
   async downtime(work: () => Promise<unknown>): Promise<number> {
     const watching = this
       .onNode(`rm -f /run/done; url=http://$(k get service app -o 'jsonpath={.spec.clusterIP}'):8080/healthcheck

@@ -17,7 +17,9 @@ export function commandIn(advice: string): string {
   return command;
 }
 
-/** Silences all alerts for a year, finds that, and follows the advice. For a lab that gate monitors. */
+/**
+ * Silences all alerts for a year, finds that, and follows the advice. For a lab that gate monitors.
+ */
 export async function forgottenSilence(site: LabSite): Promise<void> {
   const amtool = "amtool --alertmanager.url=http://10.66.0.10:9093 silence";
   const add = async (matcher: string) =>

@@ -6,11 +6,17 @@ import { addressIn } from "./own-site";
 import { LabSite } from "./site";
 
 export interface InitSite {
-  /** As on the command line of `init`, but without addresses, which end in 11, 12 and so on. @default ["one", "two"] */
+  /**
+   * As on the command line of `init`, but without addresses, which end in 11, 12 and so on.
+   * @default ["one", "two"]
+   */
   readonly machines?: readonly string[];
   /** @default what `init` suggests: the second machine */
   readonly backups?: string;
-  /** What the owner adds afterwards, by path: `{ "backups.folders": ["/srv"] }`. Undefined values are left out. */
+  /**
+   * What the owner adds afterwards, by path: `{ "backups.folders": ["/srv"] }`. Undefined values
+   * are left out.
+   */
   readonly edits?: Readonly<Record<string, unknown>>;
 }
 

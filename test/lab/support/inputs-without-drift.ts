@@ -1,6 +1,6 @@
 /**
- * Inputs that cannot be made to drift on a machine, each with the reason. Every other input of every kind must have a case,
- * so none is left out silently.
+ * Inputs that cannot be made to drift on a machine, each with the reason. Every other input of
+ * every kind must have a case, so none is left out silently.
  */
 
 const access = "how the host is reached, which is no part of what it is";

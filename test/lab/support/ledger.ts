@@ -1,4 +1,7 @@
-/** The chart in ledger/ on a new user's site: PostgreSQL in a StatefulSet, a generated password, and a claim of another release. */
+/**
+ * The chart in ledger/ on a new user's site: PostgreSQL in a StatefulSet, a generated password, and
+ * a claim of another release.
+ */
 import { cpSync } from "node:fs";
 import { expect } from "vitest";
 import type { RecoverySite } from "./recovery";

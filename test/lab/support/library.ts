@@ -1,9 +1,12 @@
-/** A database beside a library of files, and shell texts for the hosts that have it or its backups. */
+/**
+ * A database beside a library of files, and shell texts for the hosts that have it or its backups.
+ */
 import { borgEnvironment } from "#components/data/backups/live/borg";
 import { versionedBook } from "./versioned-book";
 
 /**
- * The guestbook with its MariaDB in the local volume `rows` of the host `one`. Another image upgrades it, and replaces both pods.
+ * The guestbook with its MariaDB in the local volume `rows` of the host `one`. Another image
+ * upgrades it, and replaces both pods.
  * @param fields further fields of the web app's container, such as its volumes
  */
 export function libraryBook(image: string, fields: object) {

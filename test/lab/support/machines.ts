@@ -62,7 +62,10 @@ export class Machines implements Hardware {
     await this.create(name);
   }
 
-  /** Gives a machine, also an erased one, a fresh system with a new host key. Its other disks are emptied, unless they are kept. */
+  /**
+   * Gives a machine, also an erased one, a fresh system with a new host key. Its other disks are
+   * emptied, unless they are kept.
+   */
   async reinstall(name: string, { keepsDisks = false } = {}): Promise<void> {
     const { docker, paths } = this.twin;
     if ((await this.stateOf(name)) !== undefined)

@@ -46,7 +46,8 @@ export class MeshSite {
   }
 
   /**
-   * Opens a TCP connection from each host to the next one's mesh address, on which lines go back and forth from now on.
+   * Opens a TCP connection from each host to the next one's mesh address, on which lines go back
+   * and forth from now on.
    */
   async talk(): Promise<void> {
     for (const host of this.hosts) {
@@ -115,8 +116,8 @@ while True:
 `;
 
 /**
- * Exits, and its unit with it, if an answer is 20 seconds late or wrong. The count is renamed into place, so that a
- * reader never finds it empty.
+ * Exits, and its unit with it, if an answer is 20 seconds late or wrong. The count is renamed into
+ * place, so that a reader never finds it empty.
  */
 const talk = `
 import os, socket, sys, time

@@ -8,7 +8,10 @@ function packet(type: number, ...parts: readonly (string | readonly number[])[])
   return Buffer.from([type, body.length, ...body]);
 }
 
-/** Whether the broker at this address hands a message back to the client that has subscribed to it and sent it. */
+/**
+ * Whether the broker at this address hands a message back to the client that has subscribed to it
+ * and sent it.
+ */
 export function brokerAnswers(
   host: string,
   seconds = 2,

@@ -20,12 +20,18 @@ export type Answer = readonly [question: string, answer: string];
 
 export const password = "tulip and 7 herons";
 
-/** Makes a bare host what an installer leaves: a user `me` with a password, who may use sudo with that password. */
+/**
+ * Makes a bare host what an installer leaves: a user `me` with a password, who may use sudo with
+ * that password.
+ */
 export const addUser = `useradd -m -s /bin/bash -G sudo me && echo 'me:${password}' | chpasswd`;
 
 export const asInstalled = (site: LabSite, host: string) => site.on(host, addUser);
 
-/** The workstation's files that the user changes, and therefore has copies of. OpenSSH takes the home from /etc/passwd. */
+/**
+ * The workstation's files that the user changes, and therefore has copies of. OpenSSH takes the
+ * home from /etc/passwd.
+ */
 const ownFiles = [
   "/etc/passwd",
   "/etc/resolv.conf",
@@ -33,7 +39,10 @@ const ownFiles = [
   "/usr/local/share/ca-certificates",
 ];
 
-/** Somebody with an empty home directory, no SSH key and no Pulumi, and a resolver and a trust store of their own. */
+/**
+ * Somebody with an empty home directory, no SSH key and no Pulumi, and a resolver and a trust store
+ * of their own.
+ */
 export class NewUser {
   readonly home = mkdtempSync(join(tmpdir(), "croft-home-"));
   /** Runs its arguments with the user's files mounted. */
@@ -95,7 +104,10 @@ export class NewUser {
     });
   }
 
-  /** Types into a terminal in ~/datacentre, if that exists, and expects success. @returns what the terminal has shown */
+  /**
+   * Types into a terminal in ~/datacentre, if that exists, and expects success.
+   * @returns what the terminal has shown
+   */
   async type(text: string, ...answers: readonly Answer[]): Promise<string> {
     const script = `set -e; stty cols 160 rows 50; cd ~/datacentre 2>/dev/null || cd\n${text}`;
     const shown = await inTerminal(

@@ -13,7 +13,10 @@ const listening = process.argv.slice(1).map((port) => new Promise((done) =>
   }).listen(port, "0.0.0.0", done)));
 Promise.all(listening).then(() => console.log("ready"));`;
 
-/** Test servers in a network namespace, to which the workstation has routes as it has to a real site. */
+/**
+ * Test servers in a network namespace, to which the workstation has routes as it has to a real
+ * site.
+ */
 export class OutsideWorld {
   /** "ADDRESS:PORT" of each connection so far. */
   readonly connections: string[] = [];

@@ -17,7 +17,8 @@ export const addressesIn = (stack: string, last: number) => ({
 export const kubernetes = { version: "v1.36.8", containerd: "2.3.9", parallelReleases: 2 };
 
 /**
- * An inventory with a mesh and these hosts, whose addresses end in 11, 12 and so on. Each storage host has one disk.
+ * An inventory with a mesh and these hosts, whose addresses end in 11, 12 and so on. Each storage
+ * host has one disk.
  * @param roles by host
  */
 export function inventoryOf(

@@ -1,4 +1,7 @@
-/** The site that `init` writes, with a chart and two releases from images, and two more charts to add to it. */
+/**
+ * The site that `init` writes, with a chart and two releases from images, and two more charts to
+ * add to it.
+ */
 import { chartYaml, writeFolder } from "../../support/charts";
 import { counter, labImage } from "./images";
 import { declareInitSite } from "./init-site";

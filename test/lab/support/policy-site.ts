@@ -1,4 +1,7 @@
-/** Releases on the control plane `solo` and on a worker, and the connections between them that network policies admit and drop. */
+/**
+ * Releases on the control plane `solo` and on a worker, and the connections between them that
+ * network policies admit and drop.
+ */
 import { expect } from "vitest";
 import { quote } from "#provider/shell-file";
 import { connections, server } from "./connections";
@@ -15,7 +18,10 @@ const nas = "192.168.77.5";
 /** @see RFC 5737 */
 const internet = "203.0.113.10";
 
-/** Shell texts for the two nodes, which make `solo` the NAS and the internet too. A reboot undoes them. */
+/**
+ * Shell texts for the two nodes, which make `solo` the NAS and the internet too. A reboot undoes
+ * them.
+ */
 export const surroundings = ({ solo }: Nodes) => ({
   solo: `for it in ${nas} ${internet}; do ip address replace $it dev lo; done`,
   guest: `for it in ${nas} ${internet}; do ip route replace $it via ${solo}; done
@@ -59,7 +65,9 @@ export const policyReleases = (worker: string) => ({
   hub: { ...serving("solo", 8099), network: "host", user: 1000 },
 });
 
-/** Connections that the policies admit, and those that they drop, by the release that opens them. */
+/**
+ * Connections that the policies admit, and those that they drop, by the release that opens them.
+ */
 const targets = (
   { solo, guest }: Nodes,
   linkLocal: string,

@@ -1,4 +1,7 @@
-/** Numbers that look random, but are the same for the same seed: mulberry32, by Tommy Ettinger, public domain. */
+/**
+ * Numbers that look random, but are the same for the same seed: mulberry32, by Tommy Ettinger,
+ * public domain.
+ */
 export class Random {
   constructor(private state: number) {}
 

@@ -69,7 +69,10 @@ export class RecoverySite {
     this.controlPlane = names[0]!;
   }
 
-  /** @param more what the site needs later: further images, BuildKit for a build context, Ceph with a disk in each machine, an older Croft's containerd, and lego for a `web` with a DNS provider */
+  /**
+   * @param more what the site needs later: further images, BuildKit for a build context, Ceph with
+   * a disk in each machine, an older Croft's containerd, and lego for a `web` with a DNS provider
+   */
   async create(
     more: {
       images?: { image: string }[];
@@ -123,7 +126,9 @@ export class RecoverySite {
     await asInstalled(this.machines, args[0]);
   }
 
-  /** One that has only Croft, installed from a package outside the project. The former one is gone. */
+  /**
+   * One that has only Croft, installed from a package outside the project. The former one is gone.
+   */
   async newWorkstation(): Promise<void> {
     (this.user as NewUser | undefined)?.remove();
     this.user = new NewUser();
@@ -184,7 +189,10 @@ export class RecoverySite {
     );
   }
 
-  /** Runs a command with the stack's passphrase in its environment. @param line with "! " before it, it must fail */
+  /**
+   * Runs a command with the stack's passphrase in its environment.
+   * @param line with "! " before it, it must fail
+   */
   croft = (line: string, ...answers: readonly Answer[]) =>
     this.user.type(
       `export PULUMI_CONFIG_PASSPHRASE='${passphrase}'; ${line.replace(/^(! )?/, "$1npx croft ")}`,
@@ -229,7 +237,10 @@ export class RecoverySite {
   kubectl = (args: string) =>
     this.machines.on(this.controlPlane, `kubectl --kubeconfig /etc/kubernetes/admin.conf ${args}`);
 
-  /** The rows of each of these Services, after adding one. @param services as "RELEASE/CONTAINER", or one name for both */
+  /**
+   * The rows of each of these Services, after adding one.
+   * @param services as "RELEASE/CONTAINER", or one name for both
+   */
   async rows(services: readonly string[], line?: string): Promise<Record<string, string[]>> {
     const steps = services.map((service) => {
       const [namespace = "", name = namespace] = service.split("/");

@@ -1,4 +1,7 @@
-/** A project's folder with a released version of Croft, which is built from the repository's history. */
+/**
+ * A project's folder with a released version of Croft, which is built from the repository's
+ * history.
+ */
 import { execFileSync } from "node:child_process";
 import {
   cpSync,
@@ -31,7 +34,10 @@ export function copyInventory(project: string, stack: string): void {
   writeFileSync(join(project, `stacks/${stack}.yaml`), text);
 }
 
-/** Bare hosts for that project. The released versions do not know the field by which the lab marks an overlay as a twin's. */
+/**
+ * Bare hosts for that project. The released versions do not know the field by which the lab marks
+ * an overlay as a twin's.
+ */
 export async function releasedSite(project: string, stack: string): Promise<LabSite> {
   const site = await LabSite.bare(stack);
   const overlay = site.environment["CROFT_OVERLAY"]!;

@@ -4,7 +4,9 @@ import { updateCroft } from "./released-project";
 import type { LabSite } from "./site";
 import { lineOf, type Step } from "./steps";
 
-/** The resources that an upgrade of Croft may replace or delete, since they hold no data and no key. */
+/**
+ * The resources that an upgrade of Croft may replace or delete, since they hold no data and no key.
+ */
 const disposable = [
   // Signed again, for the same key and by the same CA.
   "tls:index/locallySignedCert:LocallySignedCert",
@@ -31,7 +33,8 @@ const asExecuted = (step: Step): Step =>
     : step;
 
 /**
- * Updates Croft, and expects that no data, key or volume is replaced, and that `pulumi up` does what it shows.
+ * Updates Croft, and expects that no data, key or volume is replaced, and that `pulumi up` does
+ * what it shows.
  * @returns those steps
  */
 export async function takeOver(site: LabSite, project: string) {

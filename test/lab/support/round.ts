@@ -7,9 +7,9 @@ import type { Row, Tampering } from "./tampering";
 const beforeHealingMilliseconds = 15_000;
 
 /**
- * Tampers, and checks the engine's promises: a plain preview shows exactly these resources and fields and says that the
- * machine has drifted; one `up` executes the preview's steps; the next preview is empty; the machine itself is as it
- * should be.
+ * Tampers, and checks the engine's promises: a plain preview shows exactly these resources and
+ * fields and says that the machine has drifted; one `up` executes the preview's steps; the next
+ * preview is empty; the machine itself is as it should be.
  */
 export async function playRound(site: LabSite, round: readonly Tampering[]): Promise<void> {
   await tamper(site, round);
@@ -84,12 +84,18 @@ function expectedSteps(round: readonly Tampering[]): string[] {
     .map(lineOf);
 }
 
-/** "visits: values.greeting changes" says what the run does to a release, and not where a difference comes from. */
+/**
+ * "visits: values.greeting changes" says what the run does to a release, and not where a difference
+ * comes from.
+ */
 const isSummary = ({ kind, name, text }: Remark) =>
   kind === "croft:releases:ReleaseObjects" &&
   text.startsWith(`${name.replace(/^releases-/, "")}: `);
 
-/** Only Croft's own provider names the cause of a difference. Whether `up` refuses it is checked by that `up`. */
+/**
+ * Only Croft's own provider names the cause of a difference. Whether `up` refuses it is checked by
+ * that `up`.
+ */
 function origins(remarks: readonly Remark[]): string[] {
   return (
     remarks
@@ -99,7 +105,8 @@ function origins(remarks: readonly Remark[]): string[] {
       .filter(
         ({ text }) => !/`npx croft up` will refuse this|showing the last known state/.test(text),
       )
-      // What a tampering brings down is warned of as soon as Ceph or Kubernetes has noticed it, perhaps not yet.
+      // What a tampering brings down is warned of as soon as Ceph or Kubernetes has noticed it,
+      // perhaps not yet.
       .filter(({ text }) => !text.startsWith("warning: "))
       .map((remark) => `${key(remark)}: ${remark.text}`)
       .sort()

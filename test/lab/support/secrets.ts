@@ -5,9 +5,9 @@ const SECRET = "1b47061264138c4ac30d75fd1eb44270";
 const SHORTEST = 20;
 
 /**
- * Every secret text of a stack, as it could leak: short values as a whole, and of longer ones each piece that occurs
- * nowhere else, since a printed key is wrapped. Public parts are left out even if a secret contains them: a
- * certificate, or the public half of a key.
+ * Every secret text of a stack, as it could leak: short values as a whole, and of longer ones each
+ * piece that occurs nowhere else, since a printed key is wrapped. Public parts are left out even if
+ * a secret contains them: a certificate, or the public half of a key.
  * @param state output of `pulumi stack export --show-secrets`
  */
 export function secretTexts(state: unknown): string[] {
@@ -17,7 +17,10 @@ export function secretTexts(state: unknown): string[] {
   return [...pieces.secret].filter((piece) => !open.includes(piece)).sort();
 }
 
-/** Those of the texts that occur in another one, shortened so that a failing test does not leak them either. */
+/**
+ * Those of the texts that occur in another one, shortened so that a failing test does not leak them
+ * either.
+ */
 export function found(texts: readonly string[], within: string): string[] {
   return texts.filter((text) => within.includes(text)).map((text) => `${text.slice(0, 6)}...`);
 }

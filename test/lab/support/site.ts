@@ -40,7 +40,10 @@ export interface Existing {
   readonly inputs: Readonly<Record<string, unknown>>;
 }
 
-/** The lab's site, used only with what a person has: the lab's commands, the Pulumi CLI, ssh and curl. */
+/**
+ * The lab's site, used only with what a person has: the lab's commands, the Pulumi CLI, ssh and
+ * curl.
+ */
 export class LabSite {
   /** The arguments of ssh, by host. */
   private readonly logins = new Map<string, readonly string[]>();
@@ -51,7 +54,10 @@ export class LabSite {
     private readonly project?: string,
   ) {}
 
-  /** The same hosts and state, with all commands but the lab's own running in another project's folder. */
+  /**
+   * The same hosts and state, with all commands but the lab's own running in another project's
+   * folder.
+   */
   in(project: string, variables: NodeJS.ProcessEnv): LabSite {
     return new LabSite({ ...this.environment, ...variables }, this.stack, project);
   }
@@ -61,7 +67,10 @@ export class LabSite {
     return new LabSite(process.env, stack);
   }
 
-  /** Creates a stack's hosts and converges the site on them, for tests that need less than the whole lab. */
+  /**
+   * Creates a stack's hosts and converges the site on them, for tests that need less than the whole
+   * lab.
+   */
   static async raise(stack: string): Promise<LabSite> {
     await LabSite.unopened(stack).lab("up");
     return LabSite.open(stack);
@@ -137,7 +146,10 @@ export class LabSite {
     return done.stdout;
   }
 
-  /** The arguments of ssh. `lab shell` needs a second of CPU time for them, which tests that poll would take from the hosts. */
+  /**
+   * The arguments of ssh. `lab shell` needs a second of CPU time for them, which tests that poll
+   * would take from the hosts.
+   */
   async loginTo(host: string): Promise<readonly string[]> {
     if (!this.logins.has(host)) {
       const twin = await Twin.existing(this.stack);

@@ -16,10 +16,16 @@ export interface ReportedStep {
   readonly detailedDiff?: Record<string, unknown> | null;
 }
 
-/** The last two are the halves of a `replace`, which the event log lists beside it and a preview does not. */
+/**
+ * The last two are the halves of a `replace`, which the event log lists beside it and a preview
+ * does not.
+ */
 const quiet = new Set(["same", "read", "refresh", "create-replacement", "delete-replaced"]);
 
-/** The steps that change something, sorted by name, since the engine's own order differs from run to run. */
+/**
+ * The steps that change something, sorted by name, since the engine's own order differs from run to
+ * run.
+ */
 export function changes(steps: readonly ReportedStep[]): Step[] {
   return steps
     .filter((step) => !quiet.has(step.op))
@@ -31,7 +37,10 @@ export function changes(steps: readonly ReportedStep[]): Step[] {
     .sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
 }
 
-/** A message of the program or a provider, and the resource that it is about. For one about the whole stack, kind and name are empty. */
+/**
+ * A message of the program or a provider, and the resource that it is about. For one about the
+ * whole stack, kind and name are empty.
+ */
 export interface Remark {
   readonly kind: string;
   readonly name: string;
@@ -76,7 +85,8 @@ export function executed(log: string): { readonly steps: Step[]; readonly remark
   const said = events.flatMap(({ diagnosticEvent: e }) =>
     e === undefined || e.ephemeral === true || e.severity === "debug" ? [] : [e],
   );
-  // The engine adds a default provider for each version of a plugin, and shows it in neither a preview nor an update.
+  // The engine adds a default provider for each version of a plugin, and shows it in neither a
+  // preview nor an update.
   const steps = changes(done).filter(
     ({ kind, name }) => !(kind.startsWith("pulumi:providers:") && /^default(_|$)/.test(name)),
   );

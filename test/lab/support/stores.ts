@@ -1,4 +1,7 @@
-/** A release with PostgreSQL, MariaDB and SQLite, and writers that note each row that these acknowledge. */
+/**
+ * A release with PostgreSQL, MariaDB and SQLite, and writers that note each row that these
+ * acknowledge.
+ */
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { expect } from "vitest";
@@ -131,7 +134,10 @@ export class Stores {
     });
   }
 
-  /** Backs up under constant writes, restores that, and expects every row that was acknowledged before the pause. */
+  /**
+   * Backs up under constant writes, restores that, and expects every row that was acknowledged
+   * before the pause.
+   */
   async expectAcknowledgedRows(): Promise<void> {
     const containers = await this.containers();
     const writers = this.startWriters();

@@ -1,4 +1,7 @@
-/** A tailnet of lab hosts, with the real tailscaled and the test control server of Tailscale's Go module. */
+/**
+ * A tailnet of lab hosts, with the real tailscaled and the test control server of Tailscale's Go
+ * module.
+ */
 import { execFileSync } from "node:child_process";
 import { stderrProgress } from "#lab/progress";
 import { ensureBuilt } from "#lab/toolchain/toolchain";
@@ -14,7 +17,9 @@ export class Tailnet {
     private readonly address: string,
   ) {}
 
-  /** Starts the control server, with the split DNS that an owner would enter in the admin console. */
+  /**
+   * Starts the control server, with the split DNS that an owner would enter in the admin console.
+   */
   async start(host: string, domain: string, nameserver: string): Promise<void> {
     await this.install(host);
     await this.site.on(

@@ -1,11 +1,13 @@
 /**
- * Somebody changes machines by hand. For every case, a plain preview shows exactly its resource and field and says that
- * the machine has drifted, one `up` executes the preview's steps, and the next preview is empty. Cases that cannot hide
- * each other share a round. Inputs without a case are listed in inputs-without-drift.ts, with the reason.
+ * Somebody changes machines by hand. For every case, a plain preview shows exactly its resource and
+ * field and says that the machine has drifted, one `up` executes the preview's steps, and the next
+ * preview is empty. Cases that cannot hide each other share a round. Inputs without a case are
+ * listed in inputs-without-drift.ts, with the reason.
  *
- * All rounds take hours, so a file runs a seeded sample of them. CROFT_TEST_SEED=NUMBER chooses another one, and CROFT_ROUNDS=NUMBER its
- * size; 100 runs all. CROFT_CASE='a regular expression' runs the cases whose title it matches.
- * CROFT_LAB_STACK=NAME uses another stack's hosts, with the cases whose resources that site has.
+ * All rounds take hours, so a file runs a seeded sample of them. CROFT_TEST_SEED=NUMBER chooses
+ * another one, and CROFT_ROUNDS=NUMBER its size; 100 runs all. CROFT_CASE='a regular expression'
+ * runs the cases whose title it matches. CROFT_LAB_STACK=NAME uses another stack's hosts, with the
+ * cases whose resources that site has.
  *
  * Not proved here: tampering while the engine is at work.
  */

@@ -17,7 +17,10 @@ export interface Tampering {
   /** A host, or "workstation" for commands that run there. */
   readonly host: string;
   readonly command: string;
-  /** The changed resource first. There are others only if one fact of the machine belongs to several resources. */
+  /**
+   * The changed resource first. There are others only if one fact of the machine belongs to several
+   * resources.
+   */
   readonly rows: readonly [Row, ...Row[]];
   /** What the repaired machine says. @default the empty preview is the proof */
   readonly proof?: { readonly command: string; readonly prints: string };
@@ -32,9 +35,15 @@ export interface Tampering {
   readonly summary?: string;
   /** Why it needs a round of its own. */
   readonly alone?: string;
-  /** For what Croft shows but must not repair: the message of the refusal, and what the person then does. */
+  /**
+   * For what Croft shows but must not repair: the message of the refusal, and what the person then
+   * does.
+   */
   readonly refused?: { readonly message: RegExp; readonly undo: string };
-  /** For a resource that waits until something is healthy: the command that heals it while `up` waits. */
+  /**
+   * For a resource that waits until something is healthy: the command that heals it while `up`
+   * waits.
+   */
   readonly heals?: string;
 }
 
@@ -67,8 +76,9 @@ export const onHosts = (hosts: readonly string[], command: string) =>
 const mostInOneRound = 12;
 
 /**
- * Groups cases into rounds. In a round, no two cases change the same resource, none is inside what another stops, and
- * cases that must be alone are. Each round is one preview, one `up` and one empty preview.
+ * Groups cases into rounds. In a round, no two cases change the same resource, none is inside what
+ * another stops, and cases that must be alone are. Each round is one preview, one `up` and one
+ * empty preview.
  */
 export function rounds(cases: readonly Tampering[]): Tampering[][] {
   const made: Tampering[][] = [];

@@ -1,7 +1,10 @@
 import { appendFileSync } from "node:fs";
 import type { Activity } from "../../run/suite/results";
 
-/** Notes how long a command has taken, for the suite's table. Its arguments are left out, since they may be secrets. */
+/**
+ * Notes how long a command has taken, for the suite's table. Its arguments are left out, since they
+ * may be secrets.
+ */
 export function recordTiming(
   program: string,
   [first = "", second = ""]: readonly string[],

@@ -43,7 +43,10 @@ export function toyInventory(stack: string, sections: object, withWorker = false
   });
 }
 
-/** What a web app of that site answers over HTTPS; "" if it does not. Not checked here: its certificate. */
+/**
+ * What a web app of that site answers over HTTPS; "" if it does not. Not checked here: its
+ * certificate.
+ */
 export async function answerOf(site: LabSite, name = "toy"): Promise<string> {
   const host = `${name}.home.internal`;
   const { stdout } = await site.run("curl", [

@@ -1,6 +1,6 @@
 /**
- * Preloaded into `npx croft`, it answers the requests for upstream's release pages and registries from the lab's mirror, so
- * that the hashes that get locked are those of the lab's builds.
+ * Preloaded into `npx croft`, it answers the requests for upstream's release pages and registries
+ * from the lab's mirror, so that the hashes that get locked are those of the lab's builds.
  */
 import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";

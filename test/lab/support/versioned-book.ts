@@ -2,7 +2,9 @@ import { guestbook } from "./applications";
 
 const { guestbook: app, db } = guestbook.programs;
 
-/** Two images with a shell that the lab has anyway. A change from one to the other is an upgrade. */
+/**
+ * Two images with a shell that the lab has anyway. A change from one to the other is an upgrade.
+ */
 export const [oldImage, newImage]: [string, string] = [db.image, app.image];
 
 /**

@@ -3,7 +3,10 @@ import { quote } from "#provider/shell-file";
 import { addressIn } from "./own-site";
 import { LabSite } from "./site";
 
-/** A machine in a twin's home network that is no part of the site: a network namespace without any route beyond that network. */
+/**
+ * A machine in a twin's home network that is no part of the site: a network namespace without any
+ * route beyond that network.
+ */
 export class Visitor {
   private readonly name: string;
 

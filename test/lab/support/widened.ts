@@ -16,9 +16,9 @@ const corefile = `.:53 {
 `;
 
 /**
- * The lab's inventory with a change in every layer: a host that is worker and storage, a firewall, tinc beside
- * WireGuard, another MTU, other time servers, labels and mesh members, a Corefile, fewer copies, a directory, and a
- * second release.
+ * The lab's inventory with a change in every layer: a host that is worker and storage, a firewall,
+ * tinc beside WireGuard, another MTU, other time servers, labels and mesh members, a Corefile,
+ * fewer copies, a directory, and a second release.
  * @param inventory text of stacks/lab.yaml
  */
 export function widened(inventory: string): string {

@@ -1,7 +1,10 @@
 import { expect } from "vitest";
 import type { LabSite } from "./site";
 
-/** Writes a file after another, each of them to the disks, and notes its hash and how many milliseconds it took. */
+/**
+ * Writes a file after another, each of them to the disks, and notes its hash and how many
+ * milliseconds it took.
+ */
 const WRITE = `
 mkdir -p /srv/home/$0 && cd /srv/home/$0 || exit
 for ((i = 0; SECONDS < 3600; i++)); do

@@ -1,6 +1,6 @@
 /**
- * The twin of a site that has a NAS, a Borg server, an ACME CA, a NUT server and dynamic DNS. Test servers at their addresses
- * record every connection; they do not speak those protocols.
+ * The twin of a site that has a NAS, a Borg server, an ACME CA, a NUT server and dynamic DNS. Test
+ * servers at their addresses record every connection; they do not speak those protocols.
  */
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";

@@ -1,7 +1,7 @@
 /**
- * The twin's own guarantees: hosts look like plain Debian servers, and a fault lasts until it is undone. The effect of
- * a power cut on the site is tested in preview/bulk-deletion. CROFT_LAB_STACK=NAME uses another stack than the lab's, with three
- * hosts or more.
+ * The twin's own guarantees: hosts look like plain Debian servers, and a fault lasts until it is
+ * undone. The effect of a power cut on the site is tested in preview/bulk-deletion.
+ * CROFT_LAB_STACK=NAME uses another stack than the lab's, with three hosts or more.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";

@@ -1,7 +1,7 @@
 /**
- * Upgrades, drills and rollbacks of a web app with MariaDB, whose versions come from Debian's docker-registry. The test creates
- * a site of one node, and removes it. Each test continues where the one before has ended. Not proved here: charts, several
- * nodes, and shared storage.
+ * Upgrades, drills and rollbacks of a web app with MariaDB, whose versions come from Debian's
+ * docker-registry. The test creates a site of one node, and removes it. Each test continues where
+ * the one before has ended. Not proved here: charts, several nodes, and shared storage.
  */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -28,7 +28,10 @@ const folder = mkdtempSync(join(tmpdir(), "croft-upgrades-"));
 const lock = join(folder, "lock.yaml");
 const long = { timeout: 2_400_000 };
 
-/** What the copy must not do. Its targets are the original's database, the node's SSH server, and the folders of the host. */
+/**
+ * What the copy must not do. Its targets are the original's database, the node's SSH server, and
+ * the folders of the host.
+ */
 const confined = `python3 - <<'END'
 import os, socket
 for target in [("db.book.svc.cluster.local", 3306), ("${node}", 22)]:
@@ -88,7 +91,10 @@ let site: LabSite;
 let registry: PrivateRegistry;
 let guestbook: Required<Omit<PushedImage, "created">>;
 
-/** Croft asks a registry without TLS only on the workstation itself, so images are named after this way to it. */
+/**
+ * Croft asks a registry without TLS only on the workstation itself, so images are named after this
+ * way to it.
+ */
 const loopback = createServer((client) => {
   const upstream = connect(Number(registry.host.split(":")[1]), gateway);
   pipeline(client, upstream, client, () => undefined);
@@ -224,7 +230,10 @@ async function rows(line?: string): Promise<string[]> {
   return stdout.split("\n").slice(1, -1);
 }
 
-/** Adds a row every second while the work is done. @returns the rows that the application has confirmed, and the number of others */
+/**
+ * Adds a row every second while the work is done.
+ * @returns the rows that the application has confirmed, and the number of others
+ */
 async function whileWriting(word: string, work: () => Promise<void>) {
   const result = { confirmed: [] as string[], refused: 0 };
   let isDone = false;
@@ -341,7 +350,8 @@ test(
     expect(await rows()).toEqual(expect.arrayContaining(confirmed));
     expect(await runningTag()).toBe("1.1.0");
     expect((await archives()).at(-1)).toBe("release@book@upgrade");
-    // If the killed run has completed a backup too, the next nightly backup makes that an ordinary one.
+    // If the killed run has completed a backup too, the next nightly backup makes that an ordinary
+    // one.
     await croft("backup --release book");
     expect((await archives()).filter((name) => name !== "release@book")).toEqual([
       "release@book@upgrade",

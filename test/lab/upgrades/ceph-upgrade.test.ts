@@ -1,8 +1,9 @@
 /**
- * Ceph is upgraded by an edit of the inventory alone: the preview shows the steps, files are written all the while, and the
- * run that upgrades is killed half-way. It begins with the version of Debian 13, since the lab builds Ceph from Debian's
- * packages. Run this by itself, without a lab or on one that is up on that version. The lab stays upgraded.
- * It prints figures for docs/benchmarks.md.
+ * Ceph is upgraded by an edit of the inventory alone: the preview shows the steps, files are
+ * written all the while, and the run that upgrades is killed half-way. It begins with the version
+ * of Debian 13, since the lab builds Ceph from Debian's packages. Run this by itself, without a lab
+ * or on one that is up on that version. The lab stays upgraded. It prints figures for
+ * docs/benchmarks.md.
  */
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -29,7 +30,9 @@ beforeAll(async () => {
 });
 afterAll(() => writeFileSync(inventory, before));
 
-/** Without the internet, the lab's overlay replaces the declared version by Debian's patch release. */
+/**
+ * Without the internet, the lab's overlay replaces the declared version by Debian's patch release.
+ */
 function inTwin(declared: string): string {
   const overlay = readFileSync(site.environment["CROFT_OVERLAY"]!, "utf8");
   return (parse(overlay) as { storage?: { version: string } }).storage?.version ?? declared;
@@ -95,7 +98,8 @@ test("Ceph goes on when the run that upgrades it is killed, and the next run fol
   const ended = new Promise((resolve) => engine.once("exit", resolve));
   await eventually("half of the daemons on the new version", 1500, async () => {
     expect(engine.exitCode, "the run must last until then").toBeNull();
-    // Each question starts a container, beside the upgrade that is measured. It may meet a monitor that restarts.
+    // Each question starts a container, beside the upgrade that is measured. It may meet a monitor
+    // that restarts.
     await sleep(10_000);
     const now = await running().catch(() => undefined);
     return now !== undefined && (now[today] ?? 0) >= (now[old] ?? 0) ? true : undefined;

@@ -1,6 +1,7 @@
 /**
- * "Debian" in docs/upgrading.md, on the main machine of the site that `init` writes. The backup machine stays on Debian 12. Not proved
- * here: the new kernel and the boot loader, since the hosts are containers.
+ * "Debian" in docs/upgrading.md, on the main machine of the site that `init` writes. The backup
+ * machine stays on Debian 12. Not proved here: the new kernel and the boot loader, since the hosts
+ * are containers.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

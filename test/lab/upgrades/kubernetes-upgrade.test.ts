@@ -1,8 +1,9 @@
 /**
- * A hardened site on old versions is taken to those of new sites, and then to the next minor version of Kubernetes, by edits of its
- * inventory alone. Each preview shows the steps, and the web app is loaded twice a second all the while. Run this by itself,
- * without a lab or on one with the old versions, and take the lab down afterwards: Kubernetes cannot be downgraded. Each step
- * prints figures for docs/benchmarks.md. Not proved here: an interrupted upgrade.
+ * A hardened site on old versions is taken to those of new sites, and then to the next minor
+ * version of Kubernetes, by edits of its inventory alone. Each preview shows the steps, and the web
+ * app is loaded twice a second all the while. Run this by itself, without a lab or on one with the
+ * old versions, and take the lab down afterwards: Kubernetes cannot be downgraded. Each step prints
+ * figures for docs/benchmarks.md. Not proved here: an interrupted upgrade.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
@@ -120,12 +121,16 @@ test("the previous version is refused before anything is changed", async () => {
   expect(stdout + stderr).toContain("Kubernetes cannot be downgraded");
 });
 
-/** Loads the web app and polls its pods twice a second, and counts cordoned nodes, until the work is done. */
+/**
+ * Loads the web app and polls its pods twice a second, and counts cordoned nodes, until the work is
+ * done.
+ */
 async function watched(work: () => Promise<unknown>) {
   const page = await site.output("page");
   const begin = Date.now();
-  // The web app writes to Ceph at each load, one after another, and counts a visitor who has left too. Visitors who leave
-  // early and come back would thus keep a busy lab's web app from ever answering.
+  // The web app writes to Ceph at each load, one after another, and counts a visitor who has left
+  // too. Visitors who leave early and come back would thus keep a busy lab's web app from ever
+  // answering.
   const loads = every500Milliseconds(() => site.fetch(page, 30));
   const pods = every500Milliseconds(() => site.fetch(new URL("readyz", page).href));
   let [cordoned, done] = [0, false];
@@ -147,11 +152,15 @@ async function watched(work: () => Promise<unknown>) {
   return { seconds, cordoned, ...(await loads()), away: (await pods()).gap };
 }
 
-/** @returns stops it, and reports the longest outage in seconds, and how many requests were sent and lost */
+/**
+ * @returns stops it, and reports the longest outage in seconds, and how many requests were sent and
+ * lost
+ */
 function every500Milliseconds(ask: () => Promise<string | undefined>) {
   const answered = [Date.now()];
   const loads: Promise<void>[] = [];
-  // Without a limit, a disk that needs more than half a second for a load would fall behind for good.
+  // Without a limit, a disk that needs more than half a second for a load would fall behind for
+  // good.
   let underway = 0;
   const load = async () => {
     const at = Date.now();

@@ -1,6 +1,7 @@
 /**
- * Databases that change hosts on the CephFS, on a site that 0.2.0 has converged and left with stale pages. The test creates the
- * site, and removes it. Not proved here: the kernel's driver, and a host that crashes.
+ * Databases that change hosts on the CephFS, on a site that 0.2.0 has converged and left with stale
+ * pages. The test creates the site, and removes it. Not proved here: the kernel's driver, and a
+ * host that crashes.
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
@@ -51,7 +52,10 @@ afterAll(async () => {
 const note = "/srv/home/notes/note";
 const warning = "may have stale data";
 
-/** Fills a host's page cache with these files. They stay open, since Ceph would otherwise forget them after some minutes. */
+/**
+ * Fills a host's page cache with these files. They stay open, since Ceph would otherwise forget
+ * them after some minutes.
+ */
 const cache = (host: string, folder: string) =>
   site.on(
     host,

@@ -1,4 +1,7 @@
-/** PostgreSQL 17 to 18 and back, with the lab's images. Each test continues where the one before has ended. */
+/**
+ * PostgreSQL 17 to 18 and back, with the lab's images. Each test continues where the one before has
+ * ended.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";

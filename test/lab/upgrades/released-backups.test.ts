@@ -1,4 +1,7 @@
-/** Croft 0.5.0 backs up a database and a `path`. This version takes the site over, and restores both. */
+/**
+ * Croft 0.5.0 backs up a database and a `path`. This version takes the site over, and restores
+ * both.
+ */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { bookOn } from "../support/book";

@@ -1,4 +1,7 @@
-/** Croft 0.2.0 builds two images with buildah, and this version takes the site over. The test creates a twin of one node, and removes it. */
+/**
+ * Croft 0.2.0 builds two images with buildah, and this version takes the site over. The test
+ * creates a twin of one node, and removes it.
+ */
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * The site that `init` of Croft 0.5.0 writes is taken over without an edit. Each opening is seen with that version first, and then
- * seen closed. Each test continues where the one before has ended. Not proved here: a peer of the mesh as a client, and IPv6.
+ * The site that `init` of Croft 0.5.0 writes is taken over without an edit. Each opening is seen
+ * with that version first, and then seen closed. Each test continues where the one before has
+ * ended. Not proved here: a peer of the mesh as a client, and IPv6.
  */
 import { rmSync } from "node:fs";
 import { createRequire } from "node:module";

@@ -1,6 +1,7 @@
 /**
- * A site of Croft 0.5.0 without `defaults` follows the changelog, one refusal after another. Each test continues where the one before
- * has ended. Not proved here: several nodes, and a site that the internet visits.
+ * A site of Croft 0.5.0 without `defaults` follows the changelog, one refusal after another. Each
+ * test continues where the one before has ended. Not proved here: several nodes, and a site that
+ * the internet visits.
  */
 import { rmSync } from "node:fs";
 import { join } from "node:path";

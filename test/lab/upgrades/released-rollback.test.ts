@@ -1,6 +1,7 @@
 /**
- * Croft 0.2.0 upgrades a release and leaves it stopped. This version takes the site over, and rolls back to the backup of that
- * upgrade. The test creates a twin of one node, and removes it. upgrades/moving-databases takes over a site with Ceph.
+ * Croft 0.2.0 upgrades a release and leaves it stopped. This version takes the site over, and rolls
+ * back to the backup of that upgrade. The test creates a twin of one node, and removes it.
+ * upgrades/moving-databases takes over a site with Ceph.
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,7 +1,8 @@
 /**
- * A site that a released version has converged is taken over by this one, in the same folder, as after a `git pull`. The old
- * program is built from the repository's history; hosts and mirror are those of this version's lab. The test creates a twin for each
- * version, and removes it. Not proved here: several nodes, NFS, and the lock files that the old versions wrote.
+ * A site that a released version has converged is taken over by this one, in the same folder, as
+ * after a `git pull`. The old program is built from the repository's history; hosts and mirror are
+ * those of this version's lab. The test creates a twin for each version, and removes it. Not proved
+ * here: several nodes, NFS, and the lock files that the old versions wrote.
  */
 import { rmSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** A pull request of the real Renovate, which asks the lab's registry, is applied with plain `pulumi`. */
+/**
+ * A pull request of the real Renovate, which asks the lab's registry, is applied with plain
+ * `pulumi`.
+ */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,7 +1,8 @@
 /**
- * Who reaches which web app: from the internet, from home, and from a phone in the mesh, through a rented server and through
- * the home's router. All machines are in one network, and dropped packets keep the phone away from the home. So it is in a
- * foreign network with the home's addresses. Not proved here: a real router, phone, Authelia or DNS provider, and IPv6.
+ * Who reaches which web app: from the internet, from home, and from a phone in the mesh, through a
+ * rented server and through the home's router. All machines are in one network, and dropped packets
+ * keep the phone away from the home. So it is in a foreign network with the home's addresses. Not
+ * proved here: a real router, phone, Authelia or DNS provider, and IPv6.
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -96,7 +97,8 @@ test("neither a header nor the rented server makes a client count as being at ho
   expect(await curl("blog", neighbour)).toBe("200");
   expect(await curl("photos", neighbour)).toBe("403");
   expect(await curl("nas", neighbour)).toBe("403");
-  // The PROXY header names that private address too. It is taken for the beginning of TLS, so no request is made.
+  // The PROXY header names that private address too. It is taken for the beginning of TLS, so no
+  // request is made.
   expect(await curl("photos", `${neighbour} --haproxy-protocol`)).toBe("000");
   const plain = `curl -s ${codeOnly} ${viaEdge} http://photos.${domain}/`;
   expect(await site.on("phone", plain)).toBe("301");
@@ -122,7 +124,8 @@ test("a browser logs in once", async () => {
 
 test("exactly what the output `exposure` lists is open from outside", async () => {
   const exposure = JSON.parse(await site.output("exposure")) as Record<string, { login: boolean }>;
-  // A closed port and one without a listener look the same over UDP, so the server notes what passes its firewall.
+  // A closed port and one without a listener look the same over UDP, so the server notes what
+  // passes its firewall.
   await site.on(
     "edge",
     `nft 'table ip test { set seen { type inet_service; flags dynamic; }; chain input { type filter hook input priority 0;

@@ -1,6 +1,6 @@
 /**
- * Web apps get certificates from an ACME server, which visits them through the balancer, and keep them in time. Not proved
- * here: Let's Encrypt itself, and DNS.
+ * Web apps get certificates from an ACME server, which visits them through the balancer, and keep
+ * them in time. Not proved here: Let's Encrypt itself, and DNS.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

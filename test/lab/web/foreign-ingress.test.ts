@@ -1,4 +1,7 @@
-/** `from` and `login` hold against a chart's own Ingresses. The workstation is a neighbour of the rented load balancer. */
+/**
+ * `from` and `login` hold against a chart's own Ingresses. The workstation is a neighbour of the
+ * rented load balancer.
+ */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseDocument } from "yaml";
 import { labImage } from "../support/images";

@@ -1,6 +1,7 @@
 /**
- * Several routes of a release, routes with a path, and the client's address at a release's own address. The test creates a
- * site of one node, and removes it. Not proved here: which of several nodes announces such an address.
+ * Several routes of a release, routes with a path, and the client's address at a release's own
+ * address. The test creates a site of one node, and removes it. Not proved here: which of several
+ * nodes announces such an address.
  */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -71,7 +72,10 @@ afterAll(async () => {
 
 const kubectl = (args: string) => site.on("workstation", `kubectl ${args}`);
 
-/** The address that the broker logs for a client that connects now. The probes of the kubelet never log in. */
+/**
+ * The address that the broker logs for a client that connects now. The probes of the kubelet never
+ * log in.
+ */
 async function clientSeen(): Promise<string | undefined> {
   if (!(await brokerAnswers(brokerAddress))) return undefined;
   const log = await kubectl("-n mqtt logs deployment/mqtt --tail=200");

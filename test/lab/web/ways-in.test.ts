@@ -1,6 +1,7 @@
 /**
- * From `init` with a domain to a certificate from Pebble, a tunnel and Tailscale. Each test continues where the one before has ended.
- * Simulated: the DNS provider, by a script; a tunnel's connector, by a TCP proxy; Tailscale's servers, by its test control server.
+ * From `init` with a domain to a certificate from Pebble, a tunnel and Tailscale. Each test
+ * continues where the one before has ended. Simulated: the DNS provider, by a script; a tunnel's
+ * connector, by a TCP proxy; Tailscale's servers, by its test control server.
  */
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -50,7 +51,10 @@ const setSecret = (name: string, value: string) =>
     `echo ${value} | PULUMI_CONFIG_PASSPHRASE=${quote(passphrase)} npx croft secret set ${name}`,
   );
 
-/** The status of a request from the phone, which trusts only Pebble's root. @param place a host name and a path */
+/**
+ * The status of a request from the phone, which trusts only Pebble's root.
+ * @param place a host name and a path
+ */
 const statusOf = (place: string, options = "") =>
   site.machines.on(
     "phone",
@@ -225,7 +229,8 @@ test(
     expect(await statusOf(`wiki.${domain}`, `--connect-to ::${nas}:443`)).toBe("200");
     await site.expectEmptyPreview();
 
-    // The host now takes Tailscale's resolver, and Traefik sees the phone's own address, as it does behind a load balancer.
+    // The host now takes Tailscale's resolver, and Traefik sees the phone's own address, as it does
+    // behind a load balancer.
     await tailnet.join(
       "nuc",
       `${up.replace(" --accept-dns=false", "")} --snat-subnet-routes=false`,

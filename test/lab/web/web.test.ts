@@ -1,6 +1,6 @@
 /**
- * Two releases get a name and HTTPS, by a `web` section and a `page` each, and lose them again. Not proved here: DNS, and
- * visitors from another network.
+ * Two releases get a name and HTTPS, by a `web` section and a `page` each, and lose them again. Not
+ * proved here: DNS, and visitors from another network.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -63,7 +63,10 @@ async function ask(url: string, at: string): Promise<string> {
 
 const [gate, node1] = ["10.77.0.10", "10.77.0.11"];
 
-/** The first web apps are up when one Traefik serves them. The others, and the balancer's checks, follow within seconds. */
+/**
+ * The first web apps are up when one Traefik serves them. The others, and the balancer's checks,
+ * follow within seconds.
+ */
 const soon = (url: string, at: string) => expect.poll(() => ask(url, at), { timeout: 60_000 });
 
 test("an ingress route whose chart has no such Service is refused, and the Services are named", async () => {

@@ -1,6 +1,6 @@
 /**
- * All web apps share a DNS-01 certificate, including those on a host outside the cluster. Not proved here: Let's Encrypt,
- * a real DNS provider, and lego's wait for that provider's servers.
+ * All web apps share a DNS-01 certificate, including those on a host outside the cluster. Not
+ * proved here: Let's Encrypt, a real DNS provider, and lego's wait for that provider's servers.
  */
 import { randomUUID } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

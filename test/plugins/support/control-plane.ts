@@ -17,7 +17,10 @@ const [ETCD, API_SERVER, CONTROLLERS, HELM] = [
 
 export const HELM_BINARY = HELM ?? "helm";
 
-/** A real control plane without nodes: pods stay pending, and everything else works as in any cluster. */
+/**
+ * A real control plane without nodes: pods stay pending, and everything else works as in any
+ * cluster.
+ */
 export class ControlPlane {
   private readonly processes: ChildProcess[] = [];
 

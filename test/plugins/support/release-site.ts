@@ -79,7 +79,10 @@ kind: ConfigMap
 metadata: { name: hook, annotations: { helm.sh/hook: pre-install } }
 `;
 
-/** With fields that the API does not know, which Helm sends and the API drops, and two entries of the same name. */
+/**
+ * With fields that the API does not know, which Helm sends and the API drops, and two entries of
+ * the same name.
+ */
 const ODD = `apiVersion: apps/v1
 kind: Deployment
 metadata: { name: odd }

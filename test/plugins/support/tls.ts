@@ -11,7 +11,10 @@ export const SELF = "tls:index/selfSignedCert:SelfSignedCert";
 export const REQUEST = "tls:index/certRequest:CertRequest";
 export const LOCAL = "tls:index/locallySignedCert:LocallySignedCert";
 
-/** The tls stand-in, served while a file's tests run, and a folder for files that OpenSSL and OpenSSH read. */
+/**
+ * The tls stand-in, served while a file's tests run, and a folder for files that OpenSSL and
+ * OpenSSH read.
+ */
 export class TlsBench {
   tls!: StandInClient;
   private folder = "";

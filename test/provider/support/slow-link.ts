@@ -5,7 +5,10 @@ import { afterFile } from "../../support/cleanup";
 export interface SlowLink {
   /** Port on the loopback interface. */
   readonly port: number;
-  /** How often the client has sent something after receiving something, which costs a round trip each time. */
+  /**
+   * How often the client has sent something after receiving something, which costs a round trip
+   * each time.
+   */
   readonly turns: () => number;
 }
 

@@ -32,7 +32,9 @@ export interface SshdOptions {
   readonly userOf?: Sshd;
 }
 
-/** A real sshd on a free port of the loopback interface, with a host key and a user key of its own. */
+/**
+ * A real sshd on a free port of the loopback interface, with a host key and a user key of its own.
+ */
 export class Sshd {
   private child: ChildProcess | undefined;
 

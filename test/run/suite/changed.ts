@@ -1,4 +1,7 @@
-/** `--changed`: the files of the suite that a change concerns. Imports cannot tell, since every lab runs the whole program. */
+/**
+ * `--changed`: the files of the suite that a change concerns. Imports cannot tell, since every lab
+ * runs the whole program.
+ */
 import { namesIn, type SuiteFile } from "./files";
 import { isShared, ownPathsOf } from "./fingerprint";
 import { git } from "./git";
@@ -17,7 +20,10 @@ const recovery = `recovery/recovery recovery/lost-only-host recovery/lost-contro
   recovery/running-host recovery/intruder recovery/storage-hosts recovery/lost-ceph`;
 const power = "operation/power-off-on operation/stopped-host";
 
-/** By folder. For a path, only the longest folder that contains it counts, and "" has the files at the top level. */
+/**
+ * By folder. For a path, only the longest folder that contains it counts, and "" has the files at
+ * the top level.
+ */
 export const filesByFolder: Readonly<Record<string, string>> = {
   "": "setup/installed-package setup/first-site",
   artifacts: "applications/container-fields setup/first-site",
@@ -135,7 +141,10 @@ function filesOfPath(path: string): string[] {
   return [...integrationTests, ...namesIn(filesByFolder[folder])];
 }
 
-/** The files that the table names for these paths, and those that have one of the paths as their own. */
+/**
+ * The files that the table names for these paths, and those that have one of the paths as their
+ * own.
+ */
 export function filesConcerned(
   checkout: string,
   files: readonly SuiteFile[],

@@ -1,4 +1,7 @@
-/** What a change of the checkout does to results and to `--changed`, in a repository of the test's own. */
+/**
+ * What a change of the checkout does to results and to `--changed`, in a repository of the test's
+ * own.
+ */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

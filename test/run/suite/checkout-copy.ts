@@ -13,7 +13,10 @@ import { twinNasFolder } from "#inventory/twin/folders";
 import type { Fixture } from "./files";
 import { filesOf, git } from "./git";
 
-/** The checkout with its uncommitted changes and its build. Tests edit inventories there, and later edits do not reach them. */
+/**
+ * The checkout with its uncommitted changes and its build. Tests edit inventories there, and later
+ * edits do not reach them.
+ */
 export class CheckoutCopy {
   private readonly inventories: ReadonlyMap<string, string>;
 
@@ -27,7 +30,8 @@ export class CheckoutCopy {
       rmSync(join(folder, name), { recursive: true });
     for (const file of [...filesOf(checkout), "dist"])
       cpSync(join(checkout, file), join(folder, file), { recursive: true });
-    // Some tests build released commits, and others install the last one, which has to be what is tested.
+    // Some tests build released commits, and others install the last one, which has to be what is
+    // tested.
     git(checkout, "clone", "--shared", "--bare", ".", join(folder, ".git"));
     const author = ["-c", "user.name=Croft", "-c", "user.email=test@example.org"];
     git(folder, "--work-tree=.", "add", "--all");

@@ -2,7 +2,10 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { hostsOnMachine } from "./labs";
 
-/** On a control plane, it asks that host's own API server, since the load balancer may be what has failed. */
+/**
+ * On a control plane, it asks that host's own API server, since the load balancer may be what has
+ * failed.
+ */
 const kubectl = (args: string) => `manifest=/etc/kubernetes/manifests/kube-apiserver.yaml
 [ -f $manifest ] || exit 0
 address=$(sed -n 's/.*--advertise-address=//p' $manifest)
@@ -16,8 +19,8 @@ const scripts = {
 };
 
 /**
- * Saves the journal of each host, and the pods and events that each control plane knows. If a host cannot answer, its file
- * has the error.
+ * Saves the journal of each host, and the pods and events that each control plane knows. If a host
+ * cannot answer, its file has the error.
  * @param scratch only the labs below this folder are read
  */
 export async function saveDiagnostics(scratch: string, folder: string): Promise<void> {

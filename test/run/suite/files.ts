@@ -4,8 +4,9 @@ import { slowIntegrationTests } from "./slow-integration";
 export type Fixture = "ceph" | "cluster";
 
 /**
- * What a file runs on, if not on a fixture: a light site of its `own`, the stack `small`, or a site of its own that is too
- * heavy to share the machine, or whose times it measures (`alone`). An integration test has no site, and needs only `tools`.
+ * What a file runs on, if not on a fixture: a light site of its `own`, the stack `small`, or a site
+ * of its own that is too heavy to share the machine, or whose times it measures (`alone`). An
+ * integration test has no site, and needs only `tools`.
  */
 export type Needs = Fixture | "own" | "small" | "alone" | "tools";
 
@@ -14,7 +15,10 @@ export interface SuiteFile {
   readonly name: string;
   readonly needs: Needs;
   readonly inGate: boolean;
-  /** Whether its hosts have Croft's usual packages already, which saves time where bare hosts are not the subject. */
+  /**
+   * Whether its hosts have Croft's usual packages already, which saves time where bare hosts are
+   * not the subject.
+   */
   readonly preloaded: boolean;
 }
 
@@ -87,7 +91,10 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
 export const namesIn = (list = ""): string[] =>
   (list.match(/\S+/g) ?? []).map((name) => (name.startsWith("kernel/") ? name : `lab/${name}`));
 
-/** The files that are not ordered by name: one looks at its fixture while that is new, and one leaves nothing of it. */
+/**
+ * The files that are not ordered by name: one looks at its fixture while that is new, and one
+ * leaves nothing of it.
+ */
 const places: Readonly<Record<string, number>> = {
   "lab/setup/first-up": -1,
   "lab/setup/destroy": 1,

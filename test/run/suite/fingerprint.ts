@@ -26,8 +26,8 @@ const executedPages: Readonly<Record<string, string>> = {
 };
 
 /**
- * Tells the paths that a file depends on besides the shared ones: itself, its page and its helpers. A helper in a folder named
- * `support` stands for all of that folder, since scripts are beside it.
+ * Tells the paths that a file depends on besides the shared ones: itself, its page and its helpers.
+ * A helper in a folder named `support` stands for all of that folder, since scripts are beside it.
  */
 export function ownPathsOf(checkout: string, file: SuiteFile): (path: string) => boolean {
   const helpers = withHelpers(pathOf(file), checkout).filter((path) => !isShared(path));

@@ -44,7 +44,10 @@ export class CheckoutLane implements Lane {
   /** The tests' TMPDIR, where some of them create labs of their own. */
   private readonly scratch: string;
   private readonly copy: CheckoutCopy;
-  /** Names the fixture while it can be trusted. A test that fails or is killed may leave what no preview shows. */
+  /**
+   * Names the fixture while it can be trusted. A test that fails or is killed may leave what no
+   * preview shows.
+   */
   private readonly marker: string;
   private child?: ChildProcess;
 
@@ -52,7 +55,9 @@ export class CheckoutLane implements Lane {
     private readonly name: string,
     private readonly run: Run,
     private readonly progress: Progress,
-    /** The path of Pulumi's own Kubernetes plugin. @default the labs choose their plugins as usual */
+    /**
+     * The path of Pulumi's own Kubernetes plugin. @default the labs choose their plugins as usual
+     */
     private readonly plugin?: string,
   ) {
     this.scratch = join(scratchFolder, name);
@@ -114,7 +119,8 @@ export class CheckoutLane implements Lane {
     const seed = this.seedOf(file);
     this.progress(`${name}: running; its log is ${fileOf(name)}`);
     const began = Date.now();
-    // Most tests continue where the one before has ended, so those after a failure would only wait for their timeouts.
+    // Most tests continue where the one before has ended, so those after a failure would only wait
+    // for their timeouts.
     const success = await this.succeeds(
       name,
       `node_modules/.bin/vitest run --project ${projectOf(file)} ${pathOf(file)} --bail=1 ` +
@@ -152,7 +158,9 @@ export class CheckoutLane implements Lane {
       writeFileSync(this.marker, this.markOf(fixture));
   }
 
-  /** A state that one plugin has written shows differences with the other, so they share no fixture. */
+  /**
+   * A state that one plugin has written shows differences with the other, so they share no fixture.
+   */
   private markOf(fixture: Fixture): string {
     return `${fixture} ${this.plugin ?? ""}`;
   }

@@ -34,8 +34,8 @@ export function writeLastPasses(path: string, { passes, seeds }: LastPasses): vo
 export const nextSeed = ({ seeds }: LastPasses, name: string): number => seeds[name] ?? 1;
 
 /**
- * A failure removes the file's pass and keeps its seed. A pass counts only if the whole file has run on committed code, and
- * then the next run has a new seed.
+ * A failure removes the file's pass and keeps its seed. A pass counts only if the whole file has
+ * run on committed code, and then the next run has a new seed.
  */
 export function withResult(
   before: LastPasses,
@@ -58,7 +58,8 @@ export function withResult(
 const processorName = (): string => `${cpus().length} × ${cpus()[0]?.model.trim()}`;
 
 /**
- * The files in groups that have last passed on the same commit, the oldest first. Those without a pass on this history lead.
+ * The files in groups that have last passed on the same commit, the oldest first. Those without a
+ * pass on this history lead.
  * @param history full hashes, the newest first
  */
 export function oldestFirst(

@@ -41,7 +41,10 @@ interface Conditions {
   readonly deadline: number;
 }
 
-/** `npm run test:suite` and its relatives, which CONTRIBUTING.md describes. @returns whether the selected files have passed */
+/**
+ * `npm run test:suite` and its relatives, which CONTRIBUTING.md describes.
+ * @returns whether the selected files have passed
+ */
 async function main(args: string[]): Promise<boolean> {
   const { values, positionals } = parseArgs({ args, options, allowPositionals: true });
   const conditions = {

@@ -1,4 +1,7 @@
-/** Runs before each lab file. It saves the diagnostics of a failure at once, since the file's clean-up removes or repairs its site. */
+/**
+ * Runs before each lab file. It saves the diagnostics of a failure at once, since the file's
+ * clean-up removes or repairs its site.
+ */
 import { existsSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { afterEach, beforeAll } from "vitest";
@@ -14,5 +17,6 @@ async function saveIfFailed({ result }: { readonly result?: { state: string } })
 
 afterEach(({ task }) => saveIfFailed(task));
 
-// For a failed set-up. The hook that is added last runs first, and so before the file's own afterAll.
+// For a failed set-up. The hook that is added last runs first, and so before the file's own
+// afterAll.
 beforeAll((file) => void getHooks(file.file).afterAll.push(saveIfFailed));

@@ -1,6 +1,9 @@
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 
-/** What a file's time is divided into: the lab's commands, which create its site, `pulumi up`, previews, and `npx croft`. */
+/**
+ * What a file's time is divided into: the lab's commands, which create its site, `pulumi up`,
+ * previews, and `npx croft`.
+ */
 const activities = ["lab", "up", "preview", "croft"] as const;
 export type Activity = (typeof activities)[number];
 
@@ -42,7 +45,10 @@ export interface Run {
   readonly proving: readonly string[];
 }
 
-/** The results that count for a run: those of files for which nothing has changed. The suite takes only those of whole files. */
+/**
+ * The results that count for a run: those of files for which nothing has changed. The suite takes
+ * only those of whole files.
+ */
 export const validResults = (
   results: Results,
   { gate, fingerprints }: Pick<Run, "gate" | "fingerprints">,
@@ -74,7 +80,9 @@ export interface VitestReport {
   }[];
 }
 
-/** A file has not passed if it has run no test, or if the machine lacks one of its prerequisites. */
+/**
+ * A file has not passed if it has run no test, or if the machine lacks one of its prerequisites.
+ */
 export function verdictOf(report: VitestReport): Pick<Result, "passed" | "detail"> {
   const tests = report.testResults.flatMap(({ assertionResults }) => assertionResults);
   const failed = tests.find(({ status }) => status === "failed");

@@ -13,8 +13,9 @@ export interface Lane {
 }
 
 /**
- * Runs the files without a site and the light sites two at a time, and then the fixtures and heavy sites alone. Each file finds the
- * machine as it expects it, whatever the one before has done. The first lane has the fixtures, and keeps its last lab.
+ * Runs the files without a site and the light sites two at a time, and then the fixtures and heavy
+ * sites alone. Each file finds the machine as it expects it, whatever the one before has done. The
+ * first lane has the fixtures, and keeps its last lab.
  * @param mayStart asked before each file; one that has begun runs to its end
  */
 export async function runFiles(

@@ -52,7 +52,10 @@ test("a word selects files, and one that matches none is refused", () => {
   );
 });
 
-/** What happens on the machine. A file called "bad" spoils its fixture, and "a+b" means that b began beside a. */
+/**
+ * What happens on the machine. A file called "bad" spoils its fixture, and "a+b" means that b began
+ * beside a.
+ */
 async function eventsOf(files: Record<string, Needs>, timeIsUpAfter?: string): Promise<string> {
   const events: string[] = [];
   const running = new Set<string>();

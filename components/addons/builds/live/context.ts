@@ -20,7 +20,10 @@ import { Dockerignore } from "./dockerignore";
 /** Every preview reads the whole context, and every build sends it. */
 const maxContextBytes = 2 ** 30;
 
-/** These differ between two clones of the same commit. An exception in the .dockerignore brings them back. */
+/**
+ * These differ between two clones of the same commit. An exception in the .dockerignore brings them
+ * back.
+ */
 const alwaysIgnored = "**/.git\n**/.DS_Store\n";
 
 const maxListed = 3;

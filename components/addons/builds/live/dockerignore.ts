@@ -9,8 +9,8 @@ interface Rule {
 }
 
 /**
- * The rules of a .dockerignore. Unlike those of Git, all patterns begin at the root, and an exception may bring back a file of
- * an excluded folder.
+ * The rules of a .dockerignore. Unlike those of Git, all patterns begin at the root, and an
+ * exception may bring back a file of an excluded folder.
  * @see docs.docker.com, "Build context", section ".dockerignore files"
  */
 export class Dockerignore {

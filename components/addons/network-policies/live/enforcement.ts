@@ -2,7 +2,10 @@ import { shellScripts } from "#provider/shell-file";
 import { enforcer } from "#components/kubernetes/policy-enforcer";
 import { linkLocalRule, ownNodeRule, queue, table, unit } from "../node-rules";
 
-/** For pulling the image, or for the kubelet's longest pause between two starts of a container, which is five minutes. */
+/**
+ * For pulling the image, or for the kubelet's longest pause between two starts of a container,
+ * which is five minutes.
+ */
 export const timeoutSeconds = 600;
 
 const script = shellScripts(__dirname, "enforcement.sh", {

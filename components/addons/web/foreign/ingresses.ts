@@ -1,4 +1,7 @@
-/** The Ingresses that Traefik serves, and that the inventory does not have: those of the program's own code, kubectl, operators and hooks. Pure. */
+/**
+ * The Ingresses that Traefik serves, and that the inventory does not have: those of the program's
+ * own code, kubectl, operators and hooks. Pure.
+ */
 import type { Site } from "#inventory/site";
 import {
   audienceAnnotation,
@@ -14,7 +17,10 @@ export const middlewaresAnnotation = `${routerAnnotation}.middlewares`;
 export const entryPointsAnnotation = `${routerAnnotation}.entrypoints`;
 export const challengePath = "/.well-known/acme-challenge/";
 
-/** Like `home`, but under a name of its own, so that the policy can take back what it has added and nothing else. */
+/**
+ * Like `home`, but under a name of its own, so that the policy can take back what it has added and
+ * nothing else.
+ */
 export const defaultGuard = "private";
 
 /** The middlewares that admit only the home network. */

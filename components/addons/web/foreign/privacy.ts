@@ -16,10 +16,11 @@ export interface IngressPrivacyArgs {
 }
 
 /**
- * Makes every Ingress private that does not say otherwise. It comes before the cluster's provider, so that the program's own
- * Ingresses find it in force.
+ * Makes every Ingress private that does not say otherwise. It comes before the cluster's provider,
+ * so that the program's own Ingresses find it in force.
  *
- * Creates: an Addon with the admission policy, and the ForeignIngresses. Delete removes the policy, and leaves the Ingresses as they are.
+ * Creates: an Addon with the admission policy, and the ForeignIngresses. Delete removes the policy,
+ * and leaves the Ingresses as they are.
  */
 export class IngressPrivacy extends pulumi.ComponentResource {
   static readonly type = "croft:web:IngressPrivacy";

@@ -1,5 +1,6 @@
 /**
- * The admission policy that makes a foreign Ingress private. Traefik has no default middleware that a route could decline.
+ * The admission policy that makes a foreign Ingress private. Traefik has no default middleware that
+ * a route could decline.
  * @see kubernetes.io/docs/reference/access-authn-authz/mutating-admission-policy
  */
 import { lt } from "semver";
@@ -32,7 +33,10 @@ function variablesOf(publicCharts: readonly string[]) {
   return Object.entries(expressions).map(([name, expression]) => ({ name, expression }));
 }
 
-/** Over plain HTTP and through a tunnel, every client has an address at home, so it also gets only the entry point `https`. */
+/**
+ * Over plain HTTP and through a tunnel, every client has an address at home, so it also gets only
+ * the entry point `https`.
+ */
 const mutations = [
   {
     patchType: "ApplyConfiguration",

@@ -30,7 +30,10 @@ const QUESTION = "web apps";
 const INGRESSES = "ingresses";
 const ingresses = listing(INGRESSES, "ingresses -A", "{.metadata.namespace} {.spec.rules[*].host}");
 
-/** All requests of a host end together. One that had less time than this for its response proves nothing. */
+/**
+ * All requests of a host end together. One that had less time than this for its response proves
+ * nothing.
+ */
 const FAIR_SECONDS = TIMEOUT_SECONDS / 2;
 /** curl's exit code. */
 const TIMED_OUT = "28";
@@ -42,7 +45,10 @@ interface WebApp {
   readonly url: (entry: Host) => string;
   /** The URL of a server outside the cluster. @default absent: in the cluster */
   readonly upstream?: string | undefined;
-  /** Whether a status may come from a middleware, before the application was asked. @default absent: none does */
+  /**
+   * Whether a status may come from a middleware, before the application was asked.
+   * @default absent: none does
+   */
   readonly isRefusal?: (code: number) => boolean;
   /** @default absent: it is served on a port */
   readonly route?: Route;
@@ -52,7 +58,9 @@ interface WebApp {
 
 const probeUrlOf = (route: Route) => urlOf({ ...route, path: probePathOf(route) });
 
-/** A service for forward authentication refuses with any status, such as a redirect to its own page. */
+/**
+ * A service for forward authentication refuses with any status, such as a redirect to its own page.
+ */
 function refusalsOf({ from, login }: Route) {
   const asksForLogin = login !== undefined && login.except === undefined;
   return (code: number) => (asksForLogin && code >= 300) || (from === "home" && code === 403);
@@ -90,7 +98,10 @@ export function responsesTo(survey: Survey, route: Route): Transcript[] {
   return askedFor(survey, QUESTION).map(({ facts }) => parseTranscript(facts[url]));
 }
 
-/** Whether the cluster has no Ingress for a route, as before the first start of its release. False if that is unknown. */
+/**
+ * Whether the cluster has no Ingress for a route, as before the first start of its release. False
+ * if that is unknown.
+ */
 export function lacksIngress(survey: Survey, { host, url, release }: Route): boolean {
   const [listed] = askedFor(survey, INGRESSES).flatMap(({ facts }) => facts["ingresses"] ?? []);
   const namespace = survey.site.releases.find(({ name }) => name === release)?.namespace;
@@ -140,13 +151,17 @@ function stateOf(response: Transcript, proxyWorks: boolean): "up" | "down" | "un
   if (code > 0) return isAnswer({ status: code }) ? "up" : "down";
   if (response["exit"] === undefined) return "unknown";
   if (response["exit"] !== TIMED_OUT) return "down";
-  // A reverse proxy that accepts only some connections in time is busy, which says nothing about the application.
+  // A reverse proxy that accepts only some connections in time is busy, which says nothing about
+  // the application.
   if (!wasSent(response) && proxyWorks) return "unknown";
   const start = wasSent(response) ? Number(response["sent at"]) : 0;
   return Number(response["ended at"]) - start >= FAIR_SECONDS ? "down" : "unknown";
 }
 
-/** Each host that clients connect to sends the requests itself, so the workstation needs nothing but SSH. */
+/**
+ * Each host that clients connect to sends the requests itself, so the workstation needs nothing but
+ * SSH.
+ */
 export const webAppsTopic: Topic = {
   questions(site, host) {
     const urls = webAppsOf(site)
@@ -215,7 +230,8 @@ export const webAppsTopic: Topic = {
               ...explain(app, code, survey),
             };
           }),
-        // Maintenance waits for them. The key is their own, so that it does not excuse an app that fails later.
+        // Maintenance waits for them. The key is their own, so that it does not excuse an app that
+        // fails later.
         ...late.map(({ name }): Problem => ({
           subject: name,
           severity: "degraded",

@@ -51,7 +51,10 @@ type Finding = Problem & { readonly isEarly?: boolean };
 
 const runningAdvice = "A backup is running now.";
 
-/** The repositories decide which backups exist. A host's notes can only add problems and their details. */
+/**
+ * The repositories decide which backups exist. A host's notes can only add problems and their
+ * details.
+ */
 export const backupsTopic: Topic = {
   questions(site, host) {
     const plan = planBackups(site).find((candidate) => candidate.host === host);
@@ -112,15 +115,19 @@ export const backupsTopic: Topic = {
 
 const ageOf = (time: string | number, { now }: Survey) => now.getTime() / 1000 - Number(time);
 
-/** Whether what is new on a host may wait for the next night. A host whose repository was replaced has old data without a backup. */
+/**
+ * Whether what is new on a host may wait for the next night. A host whose repository was replaced
+ * has old data without a backup.
+ */
 function awaitsNight({ newest, since, replaced }: Answer["facts"], survey: Survey): boolean {
   const start = newest ?? (replaced ? undefined : since);
   return start !== undefined && ageOf(start, survey) < DUE_SECONDS;
 }
 
 /**
- * An archive is made before the rest of the night can fail, so an older note of the last success counts. If a host has only
- * failed since its backups were set up, only the archives from before that count.
+ * An archive is made before the rest of the night can fail, so an older note of the last success
+ * counts. If a host has only failed since its backups were set up, only the archives from before
+ * that count.
  */
 function newestOfHost(host: string, facts: Answer["facts"], catalogs: Catalogs) {
   const { newest, since, failed } = facts;
@@ -186,7 +193,8 @@ function releaseProblems(
   if (isDue && newest === undefined) {
     const sizes = own.length === 0 ? [undefined] : own.map(({ bytes }) => bytes);
     const problem = `has no backup yet (${describeSize(...sizes)})`;
-    // A night succeeds only with all releases, so this one is newer than the last. With a note, it has had a backup.
+    // A night succeeds only with all releases, so this one is newer than the last. With a note, it
+    // has had a backup.
     const isEarly =
       note === undefined && facts["failed"] === undefined && awaitsNight(facts, survey);
     return [{ subject, problem, advice: running ?? `Run \`${backUp}\`.`, isEarly }];

@@ -12,7 +12,10 @@ import { planReleaseBackups } from "../plan-releases";
 
 const LONG_SECONDS = 60;
 
-/** The releases that their backup has paused or stopped for long, if they have a volume that could be copied while they run. */
+/**
+ * The releases that their backup has paused or stopped for long, if they have a volume that could
+ * be copied while they run.
+ */
 export function longStops(survey: Survey): Problem[] {
   const { site, stack } = survey;
   const facts = releaseBackupFacts(survey) ?? {};
@@ -43,7 +46,10 @@ export function longStops(survey: Survey): Problem[] {
   });
 }
 
-/** What the notes of `croft drill` say: when each release last passed, which has failed since, and which has a copy. */
+/**
+ * What the notes of `croft drill` say: when each release last passed, which has failed since, and
+ * which has a copy.
+ */
 export function drillsOf(survey: Survey) {
   const facts = releaseBackupFacts(survey) ?? {};
   const releases = planReleaseBackups(survey.site)?.releases.map(({ name }) => name) ?? [];

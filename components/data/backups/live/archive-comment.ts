@@ -1,7 +1,8 @@
 /**
- * The comment of a release's archive has a line "version KEY VALUE" for each version that the release ran, and a line
- * "cache-version N" with the version of Borg's files cache. Older archives lack the last or both of these. A volume in another
- * archive has a line "part VOLUME MODE OWNER ARCHIVE ROOT". Any other line says why the backup is not clean.
+ * The comment of a release's archive has a line "version KEY VALUE" for each version that the
+ * release ran, and a line "cache-version N" with the version of Borg's files cache. Older archives
+ * lack the last or both of these. A volume in another archive has a line "part VOLUME MODE OWNER
+ * ARCHIVE ROOT". Any other line says why the backup is not clean.
  */
 const prefix = "version ";
 const cacheLine = /^cache-version (\d+)$/m;
@@ -20,11 +21,16 @@ export interface ArchivedVolume {
   readonly archive: string;
   /** The volume's path in the archive. */
   readonly root: string;
-  /** Borg's first warning about a file that it could not read. @default absent: the archive is complete */
+  /**
+   * Borg's first warning about a file that it could not read.
+   * @default absent: the archive is complete
+   */
   readonly unreadable?: string;
 }
 
-/** What an empty archive beside a backup says about it. croft_lifecycle/archives.py describes them. */
+/**
+ * What an empty archive beside a backup says about it. croft_lifecycle/archives.py describes them.
+ */
 type Mark = "incomplete" | "unclean" | "shrunk";
 
 /** The name of that archive, if it exists. @param backup "release@wiki@TIME" */
@@ -38,7 +44,10 @@ export function findMark(
     ?.name;
 }
 
-/** The warnings by volume. @param comment of the mark `incomplete`, with a line "VOLUME WARNING" for each */
+/**
+ * The warnings by volume.
+ * @param comment of the mark `incomplete`, with a line "VOLUME WARNING" for each
+ */
 export const parseIncompleteMark = (comment: string) =>
   new Map(
     [...comment.matchAll(/^(\S+) (.*)$/gm)].map(([, name, warning]) => [
@@ -47,7 +56,10 @@ export const parseIncompleteMark = (comment: string) =>
     ]),
   );
 
-/** Values are encoded, since Borg takes braces in a comment for placeholders. The same encoding leaves an image as it is. */
+/**
+ * Values are encoded, since Borg takes braces in a comment for placeholders. The same encoding
+ * leaves an image as it is.
+ */
 export function versionLines(versions: Readonly<Record<string, string>>): string {
   return Object.entries(versions)
     .map(([key, value]) => `${prefix}${encodeURI(key)} ${encodeURI(value)}`)

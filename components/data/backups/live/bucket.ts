@@ -41,12 +41,15 @@ export const bucketConstants = {
   STATES_FOLDER: "_state",
 };
 
-/** Whether a key can be written into rclone's configuration. Without a key, rclone would try anonymous access. */
+/**
+ * Whether a key can be written into rclone's configuration. Without a key, rclone would try
+ * anonymous access.
+ */
 export const isKey = (key: string) => /^[^\s"`]+$/.test(key);
 
 /**
- * rclone's configuration, in which "copy:" is the site's folder. With `no_check_bucket`, a misspelt bucket is not created, and
- * keys that are limited to one bucket suffice.
+ * rclone's configuration, in which "copy:" is the site's folder. With `no_check_bucket`, a misspelt
+ * bucket is not created, and keys that are limited to one bucket suffice.
  * @see rclone.org/s3, rclone.org/alias
  */
 export function renderRclone(

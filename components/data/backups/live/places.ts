@@ -8,10 +8,16 @@ export const passphrase = "/etc/borgmatic/croft/passphrase";
 /** Home directory of the backup scripts, with Borg's cache and Croft's status files. */
 export const home = "/var/lib/croft/backups";
 
-/** Archive name prefix of the state's backups. It cannot clash with a host's archives, since it is no valid host name. */
+/**
+ * Archive name prefix of the state's backups. It cannot clash with a host's archives, since it is
+ * no valid host name.
+ */
 export const stateSeries = "state@";
 
-/** Likewise after a failed run that has continued the last good state, and after any run that began with another state. */
+/**
+ * Likewise after a failed run that has continued the last good state, and after any run that began
+ * with another state.
+ */
 export const failedStateSeries = "state-failed@";
 export const divergedStateSeries = "state-diverged@";
 
@@ -22,14 +28,19 @@ export const isUsableState = (archive: string) =>
 /** Archive name prefix of the releases' backups: "release@wiki@TIME". */
 export const releaseSeries = "release@";
 
-/** When the backup of a release was made, in milliseconds since 1970. A second time in its name corrects that of a wrong clock. */
+/**
+ * When the backup of a release was made, in milliseconds since 1970. A second time in its name
+ * corrects that of a wrong clock.
+ */
 export const timeInName = (archive: string) =>
   Date.parse(archive.split("@").findLast((part) => part.endsWith("Z")) ?? "");
 
 /** Whether an archive is a backup of the host's own files. */
 export const isOfHost = (archive: string) => !archive.includes("@");
 
-/** Follows the time in the name of the backup before a release's last upgrade, which is not pruned. */
+/**
+ * Follows the time in the name of the backup before a release's last upgrade, which is not pruned.
+ */
 export const upgradeSuffix = "@upgrade";
 
 /** Has a note on the drills of each release, on the host that backs up releases. */
@@ -38,12 +49,16 @@ export const drillsFolder = `${home}/drills`;
 /** Has the time of the last good state in the repository. */
 export const stateNote = `${home}/state`;
 
-/** Has the version of Borg's files cache, from the moment when the cache of the version before was discarded. */
+/**
+ * Has the version of Borg's files cache, from the moment when the cache of the version before was
+ * discarded.
+ */
 export const cacheVersionNote = `${home}/cache-version`;
 
 /**
- * That version on a host with the CephFS. Earlier caches, and the backups that were made with them, may have data that ceph-fuse
- * served stale: from its object cache before version 1, and from the page cache in version 1.
+ * That version on a host with the CephFS. Earlier caches, and the backups that were made with them,
+ * may have data that ceph-fuse served stale: from its object cache before version 1, and from the
+ * page cache in version 1.
  */
 export const cephfsCacheVersion = 2;
 
@@ -62,10 +77,16 @@ export const sizesScriptPath = "/usr/local/lib/croft/backup-sizes.sh";
 /** Discards a damaged cache of Borg; on every host. croft_lifecycle/copier.py has this path too. */
 export const healScriptPath = "/usr/local/lib/croft/backup-heal.sh";
 
-/** Makes sure that the next backup counts as the newest; on every host. croft_lifecycle/copier.py has this path too. */
+/**
+ * Makes sure that the next backup counts as the newest; on every host. croft_lifecycle/copier.py
+ * has this path too.
+ */
 export const clockScriptPath = "/usr/local/lib/croft/backup-clock.sh";
 
-/** Runs `borg check` with its arguments on the host's repository; on every host. The docs name it for a repair. */
+/**
+ * Runs `borg check` with its arguments on the host's repository; on every host. The docs name it
+ * for a repair.
+ */
 export const checkScriptPath = "/usr/local/lib/croft/backup-check.sh";
 
 /** Restarts the releases that a backup left stopped because it failed, was killed or lost power. */
@@ -74,7 +95,10 @@ export const resumeUnit = "croft-backup-resume.service";
 /** The unit, which its timer starts each night. */
 export const unit = "croft-backup.service";
 
-/** The backup server's alias in a host's SSH configuration, so that the repository's URL survives a change of address. */
+/**
+ * The backup server's alias in a host's SSH configuration, so that the repository's URL survives a
+ * change of address.
+ */
 export const alias = "backups";
 
 /** Path of a repository on the backup server. */
@@ -89,8 +113,9 @@ export const backupSeconds = 600;
 export const longestBackupSeconds = 24 * 60 * 60;
 
 /**
- * Before 1.2.5, as in Debian 12, `borg rename` leaves an archive with an invalid authentication tag, and the archives of releases are
- * renamed when they are complete. Without this, later versions refuse them as damaged, and `borg check --repair` deletes them.
+ * Before 1.2.5, as in Debian 12, `borg rename` leaves an archive with an invalid authentication
+ * tag, and the archives of releases are renamed when they are complete. Without this, later
+ * versions refuse them as damaged, and `borg check --repair` deletes them.
  * @see BORG_WORKAROUNDS in borg(1)
  */
 export const renameWorkaround = "ignore_invalid_archive_tam";

@@ -9,8 +9,10 @@ export const serverScript = shellScripts(__dirname, "server.sh", {
 });
 
 /**
- * Who has left a lock behind: "process 99 of nas". Croft never breaks it, since a machine outside the inventory may be alive.
- * @param reports the output of `absent_holders` on each present host that has the repository's folder; undefined for a silent one
+ * Who has left a lock behind: "process 99 of nas". Croft never breaks it, since a machine outside
+ * the inventory may be alive.
+ * @param reports the output of `absent_holders` on each present host that has the repository's
+ * folder; undefined for a silent one
  * @returns undefined if the holder may run on one of them
  */
 export function staleHolder(reports: readonly (string | undefined)[]): string | undefined {

@@ -1,4 +1,7 @@
-/** What takes more space than the inventory says: volumes above their size, and the leftovers of restores and moves. */
+/**
+ * What takes more space than the inventory says: volumes above their size, and the leftovers of
+ * restores and moves.
+ */
 import {
   askedFor,
   type Problem,

@@ -59,7 +59,10 @@ export function describeSize(...all: readonly (number | undefined)[]): string {
     : size(all.reduce<number>((sum, bytes) => sum + bytes!, 0));
 }
 
-/** The facts of the host that backs up releases; undefined if there is none, or if it has not answered. */
+/**
+ * The facts of the host that backs up releases; undefined if there is none, or if it has not
+ * answered.
+ */
 export function releaseBackupFacts(survey: Survey) {
   const by = planReleaseBackups(survey.site)?.by.host;
   return askedFor(survey, "backup").find(({ host, answer }) => host === by && answer)?.facts;
@@ -143,7 +146,8 @@ function listShared(survey: Survey): Volume[] {
     const inCluster = claimInCluster(objects, name, isMarkedUsed);
     const isWanted = declared !== undefined || inCluster.isAwaited || inCluster.exists;
     const isDeclaredLocal = declared !== undefined && declared.location !== sharedStorage;
-    // Until the next run, the pods may still use the shared folder of a volume that is declared local.
+    // Until the next run, the pods may still use the shared folder of a volume that is declared
+    // local.
     const used = isDeclaredLocal ? inCluster.exists && isMarkedUsed : isWanted;
     const owner = ownerOf(survey, name);
     return {
@@ -161,12 +165,18 @@ function listShared(survey: Survey): Volume[] {
 
 interface ClaimInCluster {
   readonly exists: boolean;
-  /** The inventory does not show the claims of a chart, but the scheduler names the one that a pod waits for. */
+  /**
+   * The inventory does not show the claims of a chart, but the scheduler names the one that a pod
+   * waits for.
+   */
   readonly isAwaited: boolean;
   readonly problem: Volume["claimState"];
 }
 
-/** @param objects undefined if the API does not answer; the provisioner's mark on the folder then counts */
+/**
+ * @param objects undefined if the API does not answer; the provisioner's mark on the folder then
+ * counts
+ */
 function claimInCluster(
   objects: readonly ClusterObject[] | undefined,
   name: string,

@@ -14,8 +14,8 @@ export const folderConstants = {
   DISKS_FILE: disksFile,
   LIST_SECONDS: 30,
   RESERVED_MEBIBYTES: leastFreeGibibytes * 1024,
-  // Numeric user IDs belong to the image, whatever the hosts call them. A database can change a file twice in a second without
-  // changing its size, so times are compared to the nanosecond.
+  // Numeric user IDs belong to the image, whatever the hosts call them. A database can change a
+  // file twice in a second without changing its size, so times are compared to the nanosecond.
   RSYNC_OPTIONS: "--archive --hard-links --sparse --numeric-ids --modify-window=-1 --delete-before",
 };
 
@@ -32,7 +32,9 @@ export const sharedStorage: Location = "shared storage";
 export interface Folder {
   /** Of its `data`; "none" if there is no such directory, as after a move. */
   readonly content: "files" | "empty" | "none";
-  /** Whether a restore has filled it in place of a lost one, and no `pulumi up` has followed yet. */
+  /**
+   * Whether a restore has filled it in place of a lost one, and no `pulumi up` has followed yet.
+   */
   readonly restored: boolean;
   /** A move has filled it, and has not started the release on it yet. @default absent: none has */
   readonly moving?: true;
@@ -40,7 +42,10 @@ export interface Folder {
   readonly disk?: string;
 }
 
-/** By location and "NAMESPACE/NAME". A location is absent if it has no directory, if its host is offline, or if it is shared storage that hangs. */
+/**
+ * By location and "NAMESPACE/NAME". A location is absent if it has no directory, if its host is
+ * offline, or if it is shared storage that hangs.
+ */
 export type Folders = ReadonlyMap<Location, ReadonlyMap<string, Folder>>;
 
 /** Where to look. */
@@ -77,7 +82,8 @@ export function parseFolders(fact: string | undefined): Map<string, Folder> {
 
 /**
  * Finds the folders of these claims on shared storage, and those of all local volumes.
- * @throws UnreachableError or CredentialsError if a host that should be on cannot be asked, or one of its disks hangs
+ * @throws UnreachableError or CredentialsError if a host that should be on cannot be asked, or one
+ * of its disks hangs
  */
 export async function findFolders(
   reader: Reader,

@@ -1,19 +1,28 @@
 /**
- * The directory of a node's local volumes, each in NAMESPACE/NAME/data as on the shared filesystem. It is not below /srv/croft,
- * which may be the mount point of an NFS share.
+ * The directory of a node's local volumes, each in NAMESPACE/NAME/data as on the shared filesystem.
+ * It is not below /srv/croft, which may be the mount point of an NFS share.
  */
 export const localDirectory = "/srv/croft-local";
 
-/** The name of its counterpart on a volume's `disk`. In the directory above, the `data` of such a volume is a symbolic link. */
+/**
+ * The name of its counterpart on a volume's `disk`. In the directory above, the `data` of such a
+ * volume is a symbolic link.
+ */
 export const diskDirectoryName = "croft-volumes";
 
-/** Lists the disks on which a node has ever had a volume, so that data are found which the inventory no longer declares. */
+/**
+ * Lists the disks on which a node has ever had a volume, so that data are found which the inventory
+ * no longer declares.
+ */
 export const disksFile = `${localDirectory}/.disks`;
 
 export const directoryOn = (disk?: string) =>
   disk === undefined ? localDirectory : `${disk}/${diskDirectoryName}`;
 
-/** @param claim "NAMESPACE/NAME" @param disk without it, this is the path that pods mount, wherever the data are */
+/**
+ * @param claim "NAMESPACE/NAME"
+ * @param disk without it, this is the path that pods mount, wherever the data are
+ */
 export const localFolder = (claim: string, disk?: string) => `${directoryOn(disk)}/${claim}/data`;
 
 /** Where a local volume is. */
@@ -32,7 +41,10 @@ export function parseLocation(location: string): LocalPlace {
   return { host, ...(disk && { disk }) };
 }
 
-/** What previews and the status say about a local volume whose folder is gone, as after a reinstallation of its host. */
+/**
+ * What previews and the status say about a local volume whose folder is gone, as after a
+ * reinstallation of its host.
+ */
 export function describeMissing(claim: string, location: string) {
   const { host, disk } = parseLocation(location);
   return {

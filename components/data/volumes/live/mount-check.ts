@@ -5,11 +5,16 @@ import type { Reader, Script } from "#provider/kind";
 import { shellFile } from "#provider/shell-file";
 import { rows } from "#provider/text";
 
-/** The pods' own script, so that Croft reports exactly what they wait for. A path has no line break. */
+/**
+ * The pods' own script, so that Croft reports exactly what they wait for. A path has no line break.
+ */
 const text = `set -f; IFS='\n'; set -- $folders; unset IFS
 ${shellFile(join(packageRoot(), "charts", "programs"), "wait-for-mounts.sh")}`;
 
-/** Prints "MOUNT_POINT<tab>FOLDER" for those of these folders that are on a filesystem of /etc/fstab which is not mounted. */
+/**
+ * Prints "MOUNT_POINT<tab>FOLDER" for those of these folders that are on a filesystem of /etc/fstab
+ * which is not mounted.
+ */
 export function mountCheck(folders: readonly string[]): Script {
   return { text, vars: { folders: [...new Set(folders)].join("\n") } };
 }
@@ -21,7 +26,10 @@ export const parseUnmounted = (stdout = "") =>
     return { mountPoint, folder };
   });
 
-/** Why these folders cannot be used on a host: what is written there would land beneath a mount point. */
+/**
+ * Why these folders cannot be used on a host: what is written there would land beneath a mount
+ * point.
+ */
 export async function unmountedFaults(
   reader: Reader,
   access: HostAccess,

@@ -4,7 +4,10 @@ import { isClaim, isPath, isWritten, siteVolumes } from "../model";
 import { sharedFilesAt } from "../places";
 import { hasVolumes, planVolumes } from "../plan";
 
-/** Every node can read the sums that CephFS keeps. NFS has to be walked, which one host does, at best on its own disk. */
+/**
+ * Every node can read the sums that CephFS keeps. NFS has to be walked, which one host does, at
+ * best on its own disk.
+ */
 function hostsMeasuring(site: Site, { hosts, origin, mountPoint }: SharedFiles): Host[] {
   const nodes = hosts.filter(isNode);
   if (mountPoint === site.storage?.filesystem.mountPoint) return nodes;
@@ -34,7 +37,10 @@ export function pathsOn(site: Site, host: Host): string[] {
   return [...new Set(paths.map(({ name }) => name))];
 }
 
-/** Those of them that the backups of releases name. The timer leaves the others alone, since their disks may be asleep. */
+/**
+ * Those of them that the backups of releases name. The timer leaves the others alone, since their
+ * disks may be asleep.
+ */
 export function recordedPathsOn(site: Site, host: Host): string[] {
   return pathsOn(site, host).filter((path) => isNamed(site, path));
 }

@@ -10,7 +10,8 @@ export interface VolumeSizesArgs {
 }
 
 /**
- * The hourly measurement of volumes, for `status` and the alert. Its script and service come with the hosts' own files.
+ * The hourly measurement of volumes, for `status` and the alert. Its script and service come with
+ * the hosts' own files.
  *
  * Creates: a timer on each host.
  *

@@ -10,8 +10,9 @@ export interface FirewallInputs {
 }
 
 /**
- * One nftables table, live and at boot. It is replaced atomically, so no packet passes between the old rules and the
- * new. A change is kept only if a new connection succeeds after it. Delete removes the table.
+ * One nftables table, live and at boot. It is replaced atomically, so no packet passes between the
+ * old rules and the new. A change is kept only if a new connection succeeds after it. Delete
+ * removes the table.
  */
 export class Firewall extends kindResource<FirewallInputs, "atBoot">("croft:host:Firewall", {
   atBoot: true,

@@ -3,7 +3,10 @@ import { shellScripts } from "#provider/shell-file";
 /** Croft's own table. */
 export const table = "inet croft";
 
-/** Input for `nft -f`, which applies it atomically. The first line creates the table, since `delete` fails without one. */
+/**
+ * Input for `nft -f`, which applies it atomically. The first line creates the table, since `delete`
+ * fails without one.
+ */
 export function renderFile(rules: string): string {
   return `table ${table}\ndelete table ${table}\ntable ${table} {\n${rules}}\n`;
 }
@@ -11,7 +14,10 @@ export function renderFile(rules: string): string {
 export const unit = "croft-firewall.service";
 export const file = "/etc/croft/firewall.nft";
 
-/** Starts before any address is up. New rules are loaded by a reload, which is atomic; a restart would first remove the table. */
+/**
+ * Starts before any address is up. New rules are loaded by a reload, which is atomic; a restart
+ * would first remove the table.
+ */
 export const unitText = `[Unit]
 Description=Croft: who may call this host from outside the mesh
 DefaultDependencies=no

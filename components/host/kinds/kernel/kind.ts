@@ -123,8 +123,8 @@ async function apply(session: Session, inputs: KernelInputs): Promise<void> {
 }
 
 /**
- * Declared modules that are loaded now or at the next boot. A note marks a module for which only one of these is true,
- * and one that is in the file without being declared.
+ * Declared modules that are loaded now or at the next boot. A note marks a module for which only
+ * one of these is true, and one that is in the file without being declared.
  */
 export function liveModules(
   declared: readonly string[],
@@ -143,9 +143,9 @@ export function liveModules(
 }
 
 /**
- * Live values, with a note where the file sets a different value at the next boot. Undeclared parameters in the file are
- * shown as well. Other files are not checked: this one sorts last, and any effect that they had at boot shows in the live
- * values.
+ * Live values, with a note where the file sets a different value at the next boot. Undeclared
+ * parameters in the file are shown as well. Other files are not checked: this one sorts last, and
+ * any effect that they had at boot shows in the live values.
  */
 export function liveParameters(
   names: readonly string[],

@@ -71,8 +71,9 @@ export function machineFacts({ facts, stdout }: Answer): MachineFacts {
 }
 
 /**
- * Why a host that is new in the inventory cannot take this name. Clusters know their members by name, so one that has
- * another name is a member that the inventory no longer lists, or runs from a copy of a member's disk.
+ * Why a host that is new in the inventory cannot take this name. Clusters know their members by
+ * name, so one that has another name is a member that the inventory no longer lists, or runs from a
+ * copy of a member's disk.
  */
 export function renamingFaults(facts: MachineFacts, { hostname }: MachineInputs): string[] {
   const now = facts.hostname.split(" ")[0] ?? "";
@@ -86,7 +87,10 @@ export function renamingFaults(facts: MachineFacts, { hostname }: MachineInputs)
 /** Certificates and Ceph's monitors do not tolerate clocks that are further apart. */
 const CLOCK_SECONDS = 60;
 
-/** Everything that prevents this host from taking its roles, a sentence each; `now` is the workstation's time in seconds. */
+/**
+ * Everything that prevents this host from taking its roles, a sentence each; `now` is the
+ * workstation's time in seconds.
+ */
 export function machineFaults(facts: MachineFacts, wanted: MachineInputs, now: number): string[] {
   const faults: string[] = [];
   if (facts.architecture !== wanted.architecture) {

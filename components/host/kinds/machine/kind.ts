@@ -68,7 +68,8 @@ export const kind: Kind<MachineInputs> = {
       inputs: {
         ...declared,
         hostname: facts.hostname,
-        // The real value, even if the type does not allow it: a wrong architecture must show as a difference.
+        // The real value, even if the type does not allow it: a wrong architecture must show as a
+        // difference.
         architecture: facts.architecture as MachineInputs["architecture"],
         disks: declared.disks.filter((disk) => facts.disks.includes(disk)),
         minimumMemoryMiB: Math.min(declared.minimumMemoryMiB, facts.memoryMiB),
@@ -138,8 +139,8 @@ function outputsOf({ kernel, memoryMiB }: MachineFacts): Properties {
 }
 
 /**
- * The module of cloud-init that rewrites /etc/hosts at each boot if `manage_etc_hosts` is set, as Raspberry Pi Imager and
- * Proxmox do. The host would then no longer find the cluster's API.
+ * The module of cloud-init that rewrites /etc/hosts at each boot if `manage_etc_hosts` is set, as
+ * Raspberry Pi Imager and Proxmox do. The host would then no longer find the cluster's API.
  */
 const rewriter = "^ *- *update_etc_hosts";
 
@@ -147,8 +148,9 @@ const rewriter = "^ *- *update_etc_hosts";
 const WRITTEN_FOLDERS = ["/", "/etc", "/var", "/var/lib", podLogs];
 
 /**
- * Comments the module out, since user data take precedence over any `manage_etc_hosts` in a file. Its template must not
- * be a link to /etc/hosts: dpkg would delete both when somebody purges cloud-init.
+ * Comments the module out, since user data take precedence over any `manage_etc_hosts` in a file.
+ * Its template must not be a link to /etc/hosts: dpkg would delete both when somebody purges
+ * cloud-init.
  */
 export const KEEP_HOSTS_FILE = `sed -i 's/${rewriter}/#&/' /etc/cloud/cloud.cfg`;
 

@@ -14,9 +14,14 @@ export interface MachineInputs {
   readonly disks: readonly string[];
   /** Memory the roles of this host need, in MiB. */
   readonly minimumMemoryMiB: number;
-  /** The CPUs and the disk space that they need. It is checked when the host is added or changed. */
+  /**
+   * The CPUs and the disk space that they need. It is checked when the host is added or changed.
+   */
   readonly demand: Demand;
-  /** Whether the SSH server that Croft connects to starts at the next boot: "starts", or why it does not. */
+  /**
+   * Whether the SSH server that Croft connects to starts at the next boot: "starts", or why it does
+   * not.
+   */
   readonly sshAtBoot: string;
   /** Whether the next boot leaves /etc/hosts as it is: "kept", or "rewritten by cloud-init". */
   readonly hostsFileAtBoot: string;
@@ -25,7 +30,10 @@ export interface MachineInputs {
   /** "off" for a host that is declared stopped. */
   readonly power: "on" | "off";
   readonly switching: Switching;
-  /** When a run began that this state does not know. Only the provider sets it. @default absent: none was found */
+  /**
+   * When a run began that this state does not know. Only the provider sets it.
+   * @default absent: none was found
+   */
   readonly missedRun?: string;
 }
 
@@ -33,7 +41,10 @@ export interface MachineInputs {
 export interface Switching {
   /** The device that controls its power. @default absent: it is switched by hand */
   readonly outlet?: Power;
-  /** The password of that device; a secret. @default absent: it needs none, or the environment has it */
+  /**
+   * The password of that device; a secret.
+   * @default absent: it needs none, or the environment has it
+   */
   readonly password?: string;
   /**
    * All control planes, for a node that is declared stopped: its pods are drained to other nodes.
@@ -47,9 +58,10 @@ export interface Switching {
 }
 
 /**
- * One host: checks that it can be reached, is the intended one, and can carry its roles. An unmet precondition fails
- * this resource and everything that depends on it. Sets only the host name, makes the SSH server start at boot, keeps
- * cloud-init from rewriting /etc/hosts, claims the host for the stack, and switches it off and on. Delete releases the host.
+ * One host: checks that it can be reached, is the intended one, and can carry its roles. An unmet
+ * precondition fails this resource and everything that depends on it. Sets only the host name,
+ * makes the SSH server start at boot, keeps cloud-init from rewriting /etc/hosts, claims the host
+ * for the stack, and switches it off and on. Delete releases the host.
  */
 export class Machine extends kindResource<
   MachineInputs,

@@ -23,7 +23,8 @@ const unmark = { text: script("end_reconfiguring") };
 const readDecryption = { text: script("read_decryption") };
 
 /**
- * Restarts the servers whose manifests the configuration changes. It needs no API, so it also repairs one that an option keeps down.
+ * Restarts the servers whose manifests the configuration changes. It needs no API, so it also
+ * repairs one that an option keeps down.
  * @returns whether there were any; `uploadConfiguration` must follow then
  * @throws Error if the API server does not start with it, after restoring the former manifests
  */
@@ -35,7 +36,10 @@ export async function replaceManifests(
   return (await session.run(access, replace, options)).facts["changed"] !== undefined;
 }
 
-/** Recreates the certificate and the kubelet's configuration, and uploads the configuration for later joins. */
+/**
+ * Recreates the certificate and the kubelet's configuration, and uploads the configuration for
+ * later joins.
+ */
 export async function uploadConfiguration(session: Session, inputs: ControlPlaneInputs) {
   await session.run(inputs.access, upload, {
     stdin: fileLines([kubeadmFile(inputs.configuration)]),
@@ -48,7 +52,8 @@ const encrypts = ({ configuration }: ControlPlaneInputs) =>
   configuration.includes(encryptionFiles.encrypting);
 
 /**
- * Why this control plane may not begin to encrypt Secrets: another one could not read them. One that an old state describes may have no key.
+ * Why this control plane may not begin to encrypt Secrets: another one could not read them. One
+ * that an old state describes may have no key.
  * @param live absent for a new control plane
  */
 export async function encryptionFaults(
@@ -58,7 +63,8 @@ export async function encryptionFaults(
 ): Promise<string[]> {
   if (!encrypts(declared) || (live !== undefined && encrypts(live))) return [];
   const isKeyless = async (peer: HostAccess) =>
-    // Without a known configuration, this is a join or a repair, which a host that is off must not hold up.
+    // Without a known configuration, this is a join or a repair, which a host that is off must not
+    // hold up.
     peer.offline === true
       ? Boolean(live?.configuration)
       : (await reader.probe(peer, readDecryption)).facts["keyless"] !== undefined;

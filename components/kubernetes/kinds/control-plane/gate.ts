@@ -19,8 +19,8 @@ const seconds = 240;
 const restartSeconds = 45;
 
 /**
- * Holds the next control plane back until this one is healthy: its etcd member votes and its API server is ready.
- * Changing two at once could lose the quorum.
+ * Holds the next control plane back until this one is healthy: its etcd member votes and its API
+ * server is ready. Changing two at once could lose the quorum.
  * @throws Error on timeout, with the condition that was not met
  */
 export async function gate(session: Session, inputs: ControlPlaneInputs): Promise<void> {
@@ -28,9 +28,10 @@ export async function gate(session: Session, inputs: ControlPlaneInputs): Promis
 }
 
 /**
- * Like `gate`, but after a repair, when an outage also ends the wait: if etcd has no quorum because of the other members,
- * this one becomes healthy only after they are repaired, and their repair waits for this one. If etcd exited because of
- * its data, and everything else is in place, it rejoins as a new member.
+ * Like `gate`, but after a repair, when an outage also ends the wait: if etcd has no quorum because
+ * of the other members, this one becomes healthy only after they are repaired, and their repair
+ * waits for this one. If etcd exited because of its data, and everything else is in place, it
+ * rejoins as a new member.
  * @returns false during an outage
  */
 export function gateAfterRepair(session: Session, inputs: ControlPlaneInputs): Promise<boolean> {
@@ -43,7 +44,9 @@ export function gateAfterRepair(session: Session, inputs: ControlPlaneInputs): P
   });
 }
 
-/** @param shouldStop called while the control plane is unhealthy; returns whether to stop waiting */
+/**
+ * @param shouldStop called while the control plane is unhealthy; returns whether to stop waiting
+ */
 async function waitUntilHealthy(
   session: Session,
   inputs: ControlPlaneInputs,
@@ -67,7 +70,9 @@ async function waitUntilHealthy(
 /** An etcd without a leader answers no client, but it already listens for its peers. */
 const etcdRuns = { text: `if ss -Hltn 'sport = :2380' | grep -q .; then fact runs yes; fi` };
 
-/** Whether this host's etcd is running, but too few of the other members are running for a quorum. */
+/**
+ * Whether this host's etcd is running, but too few of the other members are running for a quorum.
+ */
 export async function isOutage(
   session: Session,
   { access, peers }: ControlPlaneInputs,
@@ -81,7 +86,8 @@ export async function isOutage(
 }
 
 /**
- * To be called before this control plane stops for a moment. If its etcd is down already, stopping it does no harm.
+ * To be called before this control plane stops for a moment. If its etcd is down already, stopping
+ * it does no harm.
  * @throws Error if etcd would lose its quorum
  */
 export async function mayPause(session: Session, inputs: ControlPlaneInputs): Promise<void> {
@@ -101,9 +107,9 @@ const rejoin = { text: script("rejoin_etcd") };
 const promote = { text: script("promote_learner") };
 
 /**
- * Replaces the etcd member of this control plane if etcd exited because of its data and the others have a quorum
- * without it: they have every write that it ever acknowledged, and waiting would not repair it. Promotes a learner that
- * such a run has left behind. Otherwise does nothing.
+ * Replaces the etcd member of this control plane if etcd exited because of its data and the others
+ * have a quorum without it: they have every write that it ever acknowledged, and waiting would not
+ * repair it. Promotes a learner that such a run has left behind. Otherwise does nothing.
  */
 export async function rejoinEtcd(session: Session, inputs: ControlPlaneInputs): Promise<void> {
   const { access, node, address, peers } = inputs;

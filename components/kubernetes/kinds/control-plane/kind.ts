@@ -23,7 +23,10 @@ import { restoreAuthorities, restoreKubeconfigs, restoreManifests } from "./repa
 import { renewCertificates } from "./renewing";
 import type { ControlPlaneInputs } from "./resource";
 
-/** The engine deletes several control planes at once, but none may leave through another that is being reset. */
+/**
+ * The engine deletes several control planes at once, but none may leave through another that is
+ * being reset.
+ */
 const departures = new Slots(1);
 
 export const kind: Kind<ControlPlaneInputs> = {
@@ -79,16 +82,18 @@ export const kind: Kind<ControlPlaneInputs> = {
     await gate(session, inputs);
     const joined = await probeControlPlane(session, inputs);
     const live = liveControlPlane(inputs, joined);
-    // A join takes the validity from the cluster's configuration, which this run may not have updated yet.
+    // A join takes the validity from the cluster's configuration, which this run may not have
+    // updated yet.
     if (live?.certificates !== settled.certificates) {
       await renewCertificates(session, inputs);
       await gate(session, inputs);
     }
-    // kubeadm gives a new control plane the cluster's version. In a run that also upgrades, the control planes after it
-    // are not upgraded yet.
+    // kubeadm gives a new control plane the cluster's version. In a run that also upgrades, the
+    // control planes after it are not upgraded yet.
     const server = joined.facts["server_version"] || inputs.version;
     if (server !== inputs.version) await upgrade(session, inputs);
-    // The same holds for the flags. `kubeadm init` has had none of the owner's, so that a bad one can be undone here.
+    // The same holds for the flags. `kubeadm init` has had none of the owner's, so that a bad one
+    // can be undone here.
     if ((await replaceManifests(session, inputs)) || live?.configuration !== inputs.configuration) {
       await uploadConfiguration(session, inputs);
       await gate(session, inputs);
@@ -104,7 +109,8 @@ export const kind: Kind<ControlPlaneInputs> = {
     if (changed.includes("permissions")) await restrictPermissions(session, news);
     const mustRestart =
       changed.includes("authorities") && (await restoreAuthorities(session, news));
-    // Before anything that stops a pod: only a running kubelet, with all four manifests, starts it again.
+    // Before anything that stops a pod: only a running kubelet, with all four manifests, starts it
+    // again.
     if (changed.includes("kubeletFiles")) await restoreKubeletFiles(session, news);
     if (changed.includes("kubeletConfig")) await configureKubelet(session, news);
     if (changed.includes("kubelet")) await restartKubelet(session, news);

@@ -18,8 +18,8 @@ import { nodeConstants } from "../../live/shell";
 import type { ControlPlaneInputs } from "./resource";
 
 /**
- * The certificates that kubeadm issues from the CAs, without super-admin.conf: only the host that ran `kubeadm init` has
- * that.
+ * The certificates that kubeadm issues from the CAs, without super-admin.conf: only the host that
+ * ran `kubeadm init` has that.
  */
 export const serverCertificates = [
   "apiserver.crt",
@@ -42,8 +42,8 @@ const script = shellScripts(__dirname, "kind.sh", {
 const READ = script("read_control_plane");
 
 /**
- * Reads the state of the host, its own API server and its own etcd in one script, independently of the other control
- * planes.
+ * Reads the state of the host, its own API server and its own etcd in one script, independently of
+ * the other control planes.
  */
 export function probeControlPlane(reader: Reader, inputs: ControlPlaneInputs): Promise<Answer> {
   const vars = { node: inputs.node, server: serverOf(inputs) };
@@ -79,7 +79,10 @@ export function liveControlPlane(
   };
 }
 
-/** A renewal would be refused then, and an early one must not stop the run that deals with a lost host. */
+/**
+ * A renewal would be refused then, and an early one must not stop the run that deals with a lost
+ * host.
+ */
 function isNeededForQuorum({ peers }: ControlPlaneInputs): boolean {
   const present = peers.filter(({ offline }) => !offline).length;
   return present < peers.length && present <= (peers.length + 1) / 2;

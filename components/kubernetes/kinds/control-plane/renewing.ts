@@ -52,8 +52,8 @@ export async function renewCertificates(
 }
 
 /**
- * A restarted member cannot connect to peers with expired certificates, and their own updates wait until it is healthy. So
- * their etcd certificates are renewed ahead of their turn.
+ * A restarted member cannot connect to peers with expired certificates, and their own updates wait
+ * until it is healthy. So their etcd certificates are renewed ahead of their turn.
  */
 async function renewExpiredEtcd(session: Session, peer: HostAccess): Promise<void> {
   if (peer.offline || !(await session.probe(peer, readExpiry)).facts["expired"]) return;

@@ -22,7 +22,10 @@ const receive = { text: script("receive_authorities") };
 const recreate = { text: script("recreate_kubeconfigs") };
 const restore = { text: script("restore_manifests") };
 
-/** Restores the certificate authorities. @returns whether servers run with the wrong ones, and must be restarted */
+/**
+ * Restores the certificate authorities.
+ * @returns whether servers run with the wrong ones, and must be restarted
+ */
 export async function restoreAuthorities(
   session: Session,
   { access, authorities }: ControlPlaneInputs,
@@ -31,7 +34,10 @@ export async function restoreAuthorities(
   return (await session.run(access, receive, { stdin })).facts["misled"] !== undefined;
 }
 
-/** Recreates the kubeconfigs that point elsewhere, with new certificates, and restarts the components that use them. */
+/**
+ * Recreates the kubeconfigs that point elsewhere, with new certificates, and restarts the
+ * components that use them.
+ */
 export async function restoreKubeconfigs(session: Session, inputs: ControlPlaneInputs) {
   const own = serverOf(inputs);
   const faults = kubeconfigFaults(await probeControlPlane(session, inputs), inputs, own);

@@ -6,17 +6,20 @@ import { kindResource } from "#provider/resource";
 export interface ControlPlaneInputs extends NodeInputs {
   /** kubeadm's configuration, from which the certificate and the static pods are generated. */
   readonly configuration: string;
-  /** Certificate authorities and service account keys, by path below /etc/kubernetes/pki; secret. */
+  /**
+   * Certificate authorities and service account keys, by path below /etc/kubernetes/pki; secret.
+   */
   readonly authorities: Authorities;
   /** Declared "as made"; a read names the static pod manifests that were edited or are missing. */
   readonly manifests: string;
 }
 
 /**
- * A control plane: API server, controllers and an etcd member. Create joins the host through any healthy control plane;
- * the host that initialised the cluster is a member already. Create finishes when the etcd member votes and the API server
- * is ready. Delete drains the node, removes its member from etcd (refused if the quorum would be lost) and clears the
- * host; if the host is dead, the others do this without it.
+ * A control plane: API server, controllers and an etcd member. Create joins the host through any
+ * healthy control plane; the host that initialised the cluster is a member already. Create finishes
+ * when the etcd member votes and the API server is ready. Delete drains the node, removes its
+ * member from etcd (refused if the quorum would be lost) and clears the host; if the host is dead,
+ * the others do this without it.
  */
 export class ControlPlane extends kindResource<
   ControlPlaneInputs,

@@ -14,8 +14,9 @@ const base64 = (text: string) => Buffer.from(text).toString("base64");
 const range = { key: base64("/registry/secrets/"), range_end: base64("/registry/secrets0") };
 
 /**
- * A transaction that succeeds if all values begin with "k8s:enc:", so that no Secret has to leave etcd. Plain ones begin with
- * "k8s" and a NUL byte, and sort before that. It also fails if there is no Secret, hence the count.
+ * A transaction that succeeds if all values begin with "k8s:enc:", so that no Secret has to leave
+ * etcd. Plain ones begin with "k8s" and a NUL byte, and sort before that. It also fails if there is
+ * no Secret, hence the count.
  * @see etcd, api/etcdserverpb/rpc.proto, message Compare
  */
 const vars = {

@@ -65,7 +65,10 @@ export const kind: Kind<ImagesInputs> = {
   },
 };
 
-/** A containerd that does not answer may only be busy, unless its log shows that its database is damaged. */
+/**
+ * A containerd that does not answer may only be busy, unless its log shows that its database is
+ * damaged.
+ */
 function unresponsive(
   declared: ImagesInputs,
   { damage, log }: Answer["facts"],

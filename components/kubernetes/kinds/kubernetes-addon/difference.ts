@@ -6,8 +6,9 @@ import type { Metadata } from "../../live/api/types";
 import { contractNodePeers, expandNodePeers } from "../../node-peers";
 
 /**
- * The live objects: the declared text if the API finds no difference, and no entry for a missing object. An object that
- * differs is shown as the declared text with its live values, so that a preview shows only the lines that differ.
+ * The live objects: the declared text if the API finds no difference, and no entry for a missing
+ * object. An object that differs is shown as the declared text with its live values, so that a
+ * preview shows only the lines that differ.
  *
  * @param live from `kubectl get -o json`: a List, one object, or "" for none
  * @param applied likewise, as an apply would leave them; "" if it would change nothing
@@ -39,7 +40,8 @@ export function liveObjects(
         lineWidth: 0,
         aliasDuplicateObjects: false,
       });
-      // The declared fields are as declared, so the difference is outside them: it follows as a comment.
+      // The declared fields are as declared, so the difference is outside them: it follows as a
+      // comment.
       const comments = differences.map(([path, difference]) => `# ${path}: ${difference}\n`);
       return [[key, shown === text ? text + comments.join("") : shown]];
     }),
@@ -63,7 +65,10 @@ function objectsOf(json: string): Map<string, Live> {
   );
 }
 
-/** The live value reduced to what is declared: maps keep only their declared keys, in the declared order. */
+/**
+ * The live value reduced to what is declared: maps keep only their declared keys, in the declared
+ * order.
+ */
 function project(declared: unknown, live: unknown): unknown {
   if (Array.isArray(declared) && Array.isArray(live))
     return live.map((item, i) => (i < declared.length ? project(declared[i], item) : item));

@@ -99,7 +99,10 @@ export const kind: Kind<AddonInputs> = {
   },
 };
 
-/** "NAMESPACE KIND/NAME" of the unchanged workloads beside a changed ConfigMap. Flannel reads its own only when it starts. */
+/**
+ * "NAMESPACE KIND/NAME" of the unchanged workloads beside a changed ConfigMap. Flannel reads its
+ * own only when it starts.
+ */
 export function staleReaders(
   olds: Pick<AddonInputs, "objects">,
   { objects }: Pick<AddonInputs, "objects">,
@@ -117,8 +120,8 @@ export function staleReaders(
 }
 
 /**
- * The same run repairs the control planes, one after another. Until it is done, one whose API is ready may still have an expired
- * kubeconfig, or be restarted during the request.
+ * The same run repairs the control planes, one after another. Until it is done, one whose API is
+ * ready may still have an expired kubeconfig, or be restarted during the request.
  */
 async function applyAfterOutage(session: Session, inputs: AddonInputs): Promise<HostAccess> {
   const attempt = () =>

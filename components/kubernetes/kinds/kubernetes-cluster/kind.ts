@@ -115,8 +115,8 @@ export const kind: Kind<ClusterInputs> = {
 
   /** Only etcd, the addons and the Corefile can differ: `refuse` rejects the rest. */
   async update(session, olds, news, changed) {
-    // A host is often declared offline during an outage, and the control planes, which would end that, wait for this resource.
-    // The next read finds the difference again.
+    // A host is often declared offline during an outage, and the control planes, which would end
+    // that, wait for this resource. The next read finds the difference again.
     if (changed.join() === "dnsHosts" && !(await canReadAddons(session, hostsOf(news)))) return;
     // While etcd is full, the API accepts no change.
     await restoreEtcd(session, hostsOf(news));
@@ -158,7 +158,10 @@ function foreignClusterFaults(
   });
 }
 
-/** A host that is declared offline may hold the cluster. A second one with the same CA would take over its nodes. */
+/**
+ * A host that is declared offline may hold the cluster. A second one with the same CA would take
+ * over its nodes.
+ */
 function absentFaults(
   { authority, candidates }: ClusterInputs,
   answers: readonly CandidateAnswer[],

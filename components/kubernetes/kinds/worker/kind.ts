@@ -123,7 +123,10 @@ const script = shellScripts(__dirname, "kind.sh", { ...nodeConstants, BOOTSTRAP_
 const createToken = { text: script("create_token") };
 const renew = { text: script("renew_certificate") };
 
-/** Gets a new certificate for the kubelet by TLS bootstrapping, with a token that is deleted afterwards. */
+/**
+ * Gets a new certificate for the kubelet by TLS bootstrapping, with a token that is deleted
+ * afterwards.
+ */
 async function renewCertificate(session: Session, inputs: NodeInputs): Promise<void> {
   await withToken(
     session,

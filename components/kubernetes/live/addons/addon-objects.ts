@@ -19,8 +19,8 @@ interface Part {
 }
 
 /**
- * kubeadm's addons, without which no service has a name or an address, and the configuration and permissions that later
- * joins, repairs and upgrades need.
+ * kubeadm's addons, without which no service has a name or an address, and the configuration and
+ * permissions that later joins, repairs and upgrades need.
  */
 export const parts: readonly Part[] = [
   {
@@ -79,7 +79,10 @@ export const joinConfiguration = ["ConfigMap/kubeadm-config", "ConfigMap/kubelet
 /** The cluster DNS's configuration, in its key "Corefile". */
 export const corefileMap = "ConfigMap/coredns";
 
-/** Records the objects as kubeadm created them. It is in the cluster, since any control plane may have to read it. */
+/**
+ * Records the objects as kubeadm created them. It is in the cluster, since any control plane may
+ * have to read it.
+ */
 export const addonRecord = "ConfigMap/croft-addons";
 
 /** What is wrong with the objects; all fields are empty if nothing is. */
@@ -202,7 +205,10 @@ const counted = [
   "kubectl.kubernetes.io/last-applied-configuration",
 ];
 
-/** Without what servers and controllers write, and without the annotation of `kubectl rollout restart`. */
+/**
+ * Without what servers and controllers write, and without the annotation of
+ * `kubectl rollout restart`.
+ */
 function asCreated(object: Fields): Fields {
   const { name, namespace, labels } = fieldsOf(object["metadata"]);
   const bare = { ...without(object, "status"), metadata: { name, namespace, labels } };
@@ -214,7 +220,10 @@ function asCreated(object: Fields): Fields {
   return { ...created, spec: { ...spec, template: annotated(template, marks) } };
 }
 
-/** A live object without the annotations that others have added since it was created: those are theirs. */
+/**
+ * A live object without the annotations that others have added since it was created: those are
+ * theirs.
+ */
 function withoutOthers(live: Fields, created: Fields): Fields {
   const own = annotationsOf(created);
   const others = Object.keys(annotationsOf(live)).filter((key) => !(key in own));

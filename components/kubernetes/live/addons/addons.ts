@@ -42,8 +42,8 @@ export interface AddonsStatus extends Dns {
 }
 
 /**
- * If no API answers, nothing counts as wrong, since other resources report that. If reading the objects is forbidden, the
- * administrators have lost their permissions.
+ * If no API answers, nothing counts as wrong, since other resources report that. If reading the
+ * objects is forbidden, the administrators have lost their permissions.
  */
 export async function addonsStatus(
   reader: Reader,
@@ -73,8 +73,8 @@ export async function addonsStatus(
 }
 
 /**
- * Creates what is missing or was never compared, restores what was edited, and recreates pods that are older than their
- * service account.
+ * Creates what is missing or was never compared, restores what was edited, and recreates pods that
+ * are older than their service account.
  *
  * @param candidates control planes, each with kubeadm's configuration for it
  * @throws Error if no control plane's API returns the objects
@@ -131,14 +131,18 @@ async function replaceObjects(session: Session, through: HostAccess, wanted: Fau
   if (lines.length > 0) await session.run(through, replace, { stdin: lines.join("") });
 }
 
-/** Whether any API returns the objects, or would after `restoreAddons` has restored the administrators' permissions. */
+/**
+ * Whether any API returns the objects, or would after `restoreAddons` has restored the
+ * administrators' permissions.
+ */
 export async function canReadAddons(reader: Reader, members: readonly HostAccess[]) {
   const { found, forbidden } = await fetchAddons(reader, members);
   return found !== undefined || forbidden;
 }
 
 /**
- * Runs a command of kubeadm that may replace the addons, records them, and puts the cluster's DNS back where it was.
+ * Runs a command of kubeadm that may replace the addons, records them, and puts the cluster's DNS
+ * back where it was.
  * @param through a ready control plane
  */
 export async function whileReplacingAddons(
@@ -148,7 +152,8 @@ export async function whileReplacingAddons(
 ): Promise<void> {
   const dns = dnsIn(await awaitAddons(session, through), { corefile: "", dnsHosts: 1 });
   await work();
-  // If something fails from here on, the next run must not restore their old version from an old record.
+  // If something fails from here on, the next run must not restore their old version from an old
+  // record.
   await recordAddons(session, through);
   const { edited } = faultsOf(await awaitAddons(session, through), dns);
   await replaceObjects(session, through, edited);
@@ -163,7 +168,8 @@ export async function dropCorefile(
 }
 
 /**
- * Records the objects as they are: to be called when kubeadm has just created them, through a ready control plane.
+ * Records the objects as they are: to be called when kubeadm has just created them, through a ready
+ * control plane.
  * @param only what it has created. @default all of them
  * @throws Error if its API does not return them within a minute
  */

@@ -9,7 +9,10 @@ const group = "kubeadm:cluster-admins";
 /** What gives admin.conf and the workstation's kubeconfig their permissions. */
 export const administrators = `ClusterRoleBinding/${group} or ClusterRole/cluster-admin`;
 
-/** As the API server creates it, which it does only when it starts. @see Kubernetes, "User-facing roles" */
+/**
+ * As the API server creates it, which it does only when it starts.
+ * @see Kubernetes, "User-facing roles"
+ */
 const role = {
   apiVersion: "rbac.authorization.k8s.io/v1",
   kind: "ClusterRole",

@@ -1,6 +1,7 @@
 /**
- * Kubernetes sends queries to the CoreDNS pod of a dead node for about 50 seconds. So every node has a pod, and prefers its own.
- * kubeadm creates two, wherever they fit, and resets their placement and their Service in an upgrade.
+ * Kubernetes sends queries to the CoreDNS pod of a dead node for about 50 seconds. So every node
+ * has a pod, and prefers its own. kubeadm creates two, wherever they fit, and resets their
+ * placement and their Service in an upgrade.
  */
 import { type Fields, fieldsOf, without } from "../api/fields";
 
@@ -10,7 +11,9 @@ export interface Dns {
   readonly corefile: string;
   /** How many nodes get a replica each. */
   readonly dnsHosts: number;
-  /** The keys of the inventory's taints, which the replicas tolerate; sorted. @default absent: none */
+  /**
+   * The keys of the inventory's taints, which the replicas tolerate; sorted. @default absent: none
+   */
   readonly dnsTolerations?: readonly string[] | undefined;
 }
 
@@ -44,7 +47,10 @@ function podsOf(deployment: Fields): Fields {
 
 const tolerationsOf = (deployment: Fields) => (podsOf(deployment)["tolerations"] ?? []) as Fields[];
 
-/** The Deployment with this placement. With one host and no tolerations, it is as kubeadm creates it. */
+/**
+ * The Deployment with this placement. With one host and no tolerations, it is as kubeadm creates
+ * it.
+ */
 export function withPlacement(
   deployment: Fields,
   { dnsHosts, dnsTolerations = [] }: DnsPlacement,

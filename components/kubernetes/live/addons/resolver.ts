@@ -11,9 +11,10 @@ const read = { text: script("read_kubelet_resolver") };
 const forget = { text: script("forget_resolver") };
 
 /**
- * Lets each host that joins from now on use its own resolver. kubeadm finds out where that is, with or without
- * systemd-resolved, unless the cluster's kubelet configuration sets `resolvConf`. Releases before 1.36.5 upload the path
- * from the host that initialised the cluster, and no pod starts on a host without that file.
+ * Lets each host that joins from now on use its own resolver. kubeadm finds out where that is, with
+ * or without systemd-resolved, unless the cluster's kubelet configuration sets `resolvConf`.
+ * Releases before 1.36.5 upload the path from the host that initialised the cluster, and no pod
+ * starts on a host without that file.
  * @see github.com/kubernetes/kubeadm issue 3034
  */
 export async function forgetResolver(session: Session, through: HostAccess): Promise<void> {

@@ -33,7 +33,9 @@ export interface Request {
   readonly type?: string;
 }
 
-/** Status codes by which a load balancer or a starting API server asks the client to retry later. */
+/**
+ * Status codes by which a load balancer or a starting API server asks the client to retry later.
+ */
 const retryLater = new Set([429, 502, 503, 504]);
 
 const json = "application/json";

@@ -3,10 +3,16 @@ import { Agent as HttpsAgent, type AgentOptions, type RequestOptions } from "nod
 import { Slots } from "#provider/ssh/slots";
 import { type Answer, exchange } from "./exchange";
 
-/** A preview reads hundreds of objects at once. Each further connection costs both ends a TLS handshake. */
+/**
+ * A preview reads hundreds of objects at once. Each further connection costs both ends a TLS
+ * handshake.
+ */
 const maxConnections = 8;
 
-/** A few keep-alive connections to one server, for any number of requests. Close it, or they stay open. */
+/**
+ * A few keep-alive connections to one server, for any number of requests. Close it, or they stay
+ * open.
+ */
 export class Connections {
   private readonly agent: HttpAgent;
   private readonly slots = new Slots(maxConnections);
@@ -24,8 +30,8 @@ export class Connections {
   }
 
   /**
-   * One request, whose timeout begins when it gets a connection. In an outage, those that wait for one fail together, instead
-   * of each after a timeout of its own.
+   * One request, whose timeout begins when it gets a connection. In an outage, those that wait for
+   * one fail together, instead of each after a timeout of its own.
    * @throws Error as `exchange` does
    */
   exchange(

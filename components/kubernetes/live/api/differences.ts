@@ -3,8 +3,9 @@ import { propertyPath, sameValue } from "#provider/grpc/detailed-diff";
 import { type Fields, without } from "./fields";
 
 /**
- * A description of each difference between a live object and the wanted one, by path:
- * `{ "spec.template.spec.containers[web].image": '"evil", released as "web:1"' }`. For a Secret, without values.
+ * A description of each difference between a live object and the wanted one, by path: `{
+ * "spec.template.spec.containers[web].image": '"evil", released as "web:1"' }`. For a Secret,
+ * without values.
  * @param origin where the wanted object comes from: "released"
  */
 export function differingFields(
@@ -80,7 +81,10 @@ function brief(value: unknown, from = 0): string {
   return from === 0 ? quoted : `…${quoted}`;
 }
 
-/** Index at which a long text begins to differ from another, less a few characters for context; 0 for short texts. */
+/**
+ * Index at which a long text begins to differ from another, less a few characters for context; 0
+ * for short texts.
+ */
 function firstDifference(left: string, right: string): number {
   if (Math.max(left.length, right.length) <= maxLength) return 0;
   let same = 0;

@@ -10,7 +10,8 @@ export interface Answer {
 /**
  * One HTTP request and its complete response.
  * @param url "https://192.0.2.1:6443/readyz"; "http:" too
- * @param milliseconds timeout for the entire response: if packets are dropped, a connection would otherwise hang for minutes
+ * @param milliseconds timeout for the entire response: if packets are dropped, a connection would
+ * otherwise hang for minutes
  * @throws Error if the request failed or was not answered in time
  */
 export function exchange(

@@ -17,7 +17,10 @@ export function annotationsOf(object: Fields): Fields {
   return fieldsOf(fieldsOf(object["metadata"])["annotations"]);
 }
 
-/** The object with these annotations instead of its own. If there are none, the field is left out, as in the API. */
+/**
+ * The object with these annotations instead of its own. If there are none, the field is left out,
+ * as in the API.
+ */
 export function annotated(object: Fields, annotations: Fields): Fields {
   const bare = without(fieldsOf(object["metadata"]), "annotations");
   const some = Object.keys(annotations).length > 0;

@@ -45,7 +45,10 @@ export interface Revision {
 /** Whether Helm is working on a revision of that status, or was killed before it finished. */
 export const isUnfinished = (status: string) => status.startsWith("pending-");
 
-/** Whether its objects are gone or going, and only the record is left: "uninstalling", "uninstalled". */
+/**
+ * Whether its objects are gone or going, and only the record is left: "uninstalling",
+ * "uninstalled".
+ */
 export const isUninstalled = (status: string) => status.startsWith("uninstall");
 
 /** Labels without the content: a release has up to ten records, of up to a megabyte each. */
@@ -92,7 +95,10 @@ export async function storedRelease(
   return secret?.data && decoded(secret.data.release);
 }
 
-/** @param data the API's base64 of Helm's base64 of gzipped JSON. @see helm pkg/storage/driver/util.go */
+/**
+ * @param data the API's base64 of Helm's base64 of gzipped JSON.
+ * @see helm pkg/storage/driver/util.go
+ */
 async function decoded(data: string): Promise<StoredRelease> {
   const packed = Buffer.from(Buffer.from(data, "base64").toString("latin1"), "base64");
   // Helm also reads uncompressed releases, which its early versions stored.

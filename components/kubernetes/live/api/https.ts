@@ -4,7 +4,10 @@ import type { SilentApiError } from "./api";
 import { KubernetesApi, type Request } from "./api";
 import { type Credentials, credentialsOf } from "./kubeconfig";
 
-/** The connections of all that are open, by server and credentials. A preview has one for each release. */
+/**
+ * The connections of all that are open, by server and credentials. A preview has one for each
+ * release.
+ */
 const shared = new Map<
   string,
   { readonly connections: Connections; readonly users: Set<HttpsApi> }
@@ -80,7 +83,10 @@ export class HttpsApi extends KubernetesApi {
   }
 }
 
-/** Opens the API for the work, and closes it afterwards. @param milliseconds the timeout of each request */
+/**
+ * Opens the API for the work, and closes it afterwards.
+ * @param milliseconds the timeout of each request
+ */
 export function withApi<T>(
   kubeconfig: string,
   work: (api: KubernetesApi) => Promise<T>,

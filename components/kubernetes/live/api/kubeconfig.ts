@@ -59,7 +59,8 @@ export function activeCluster(text: string, choice: Choice = {}): ActiveCluster 
 }
 
 /**
- * @param text with embedded certificates, keys and tokens: Croft's kubeconfigs refer to no files and use no exec plugins
+ * @param text with embedded certificates, keys and tokens: Croft's kubeconfigs refer to no files
+ * and use no exec plugins
  * @throws Error naming the entry that is missing
  */
 export function credentialsOf(text: string): Credentials {

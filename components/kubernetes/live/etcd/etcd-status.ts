@@ -13,7 +13,10 @@ const read = { text: script("read_etcd") };
 const free = { text: script("free_etcd") };
 
 interface Faults {
-  /** Members that have never started. They count towards the quorum, and etcd accepts no other until they have. */
+  /**
+   * Members that have never started. They count towards the quorum, and etcd accepts no other until
+   * they have.
+   */
   readonly unstarted: readonly EtcdMember[];
   /** Whether it has reached its quota, and refuses every change. */
   readonly full: boolean;
@@ -32,7 +35,10 @@ async function faultsOf(reader: Reader, members: readonly HostAccess[]): Promise
   };
 }
 
-/** "in order", or what is wrong with etcd as a whole. If no member answers, the ControlPlane resources report that. */
+/**
+ * "in order", or what is wrong with etcd as a whole. If no member answers, the ControlPlane
+ * resources report that.
+ */
 export async function etcdStatus(reader: Reader, members: readonly HostAccess[]): Promise<string> {
   const { unstarted, full } = await faultsOf(reader, members);
   const problems = [

@@ -4,7 +4,10 @@ import { rows } from "#provider/text";
 export interface EtcdMember {
   /** Decimal text, as in the API: too large for a number. */
   readonly id: string;
-  /** Its node's; until it has started for the first time, its URL for the others: "https://10.66.0.13:2380". */
+  /**
+   * Its node's; until it has started for the first time, its URL for the others:
+   * "https://10.66.0.13:2380".
+   */
   readonly name: string;
   readonly learner: boolean;
   /** It answers its health check now. */
@@ -36,8 +39,8 @@ export function parseMembers(json: string, healthy: string): EtcdMember[] {
 }
 
 /**
- * Why a member must not leave now: more than half of the voters that remain must be healthy. Otherwise etcd loses its
- * quorum, and the whole cluster stops.
+ * Why a member must not leave now: more than half of the voters that remain must be healthy.
+ * Otherwise etcd loses its quorum, and the whole cluster stops.
  *
  * @returns undefined if it may leave, or is not a member
  */
@@ -57,8 +60,8 @@ export function departureFault(members: readonly EtcdMember[], leaver: string): 
 }
 
 /**
- * Why members must not stop even for a moment: more than half of all voters must keep running. With one or two members
- * that is impossible, so there a short outage is the price of any change.
+ * Why members must not stop even for a moment: more than half of all voters must keep running. With
+ * one or two members that is impossible, so there a short outage is the price of any change.
  *
  * @returns undefined if they may stop
  */

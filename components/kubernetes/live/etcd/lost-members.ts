@@ -9,7 +9,10 @@ import { nodeConstants } from "../shell";
 const script = shellScripts(__dirname, "etcd.sh", nodeConstants);
 const remove = { text: script("remove_members") };
 
-/** Removes these members from etcd, which refuses if it would lose its quorum. @param through a healthy control plane */
+/**
+ * Removes these members from etcd, which refuses if it would lose its quorum.
+ * @param through a healthy control plane
+ */
 export async function removeMembers(
   session: Session,
   through: HostAccess,
@@ -21,9 +24,9 @@ export async function removeMembers(
 }
 
 /**
- * Removes members that do not answer and belong to no declared control plane: dead hosts that are leaving. The engine deletes
- * them last, but as long as one is missing, etcd accepts no new member, and in a cluster of three no other member may
- * restart.
+ * Removes members that do not answer and belong to no declared control plane: dead hosts that are
+ * leaving. The engine deletes them last, but as long as one is missing, etcd accepts no new member,
+ * and in a cluster of three no other member may restart.
  * @returns the members that stay
  */
 export async function dropLostMembers(

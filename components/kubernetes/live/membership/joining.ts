@@ -17,9 +17,10 @@ import { nodeConstants } from "../shell";
 /** kubeadm's configuration for a join. */
 export const joinFile = "/run/croft-join.yaml";
 /**
- * The discovery kubeconfig that it refers to, with a token. Token-based discovery would work only while everybody may
- * read the ConfigMap `cluster-info`.
- * @see kubernetes.io, "kubeadm join", section "Turning off public access to the cluster-info ConfigMap"
+ * The discovery kubeconfig that it refers to, with a token. Token-based discovery would work only
+ * while everybody may read the ConfigMap `cluster-info`.
+ * @see kubernetes.io, "kubeadm join", section "Turning off public access to the cluster-info
+ * ConfigMap"
  */
 const discoveryFile = "/run/croft-discovery.conf";
 /** Both are deleted once the host has joined. */
@@ -45,7 +46,8 @@ export interface ControlPlanePart {
 }
 
 /**
- * Why the host cannot become a node of the cluster, one sentence each; empty if it can, or if it is one already.
+ * Why the host cannot become a node of the cluster, one sentence each; empty if it can, or if it is
+ * one already.
  * @param live its node as it is; absent for a new one
  */
 export async function joinFaults(
@@ -67,7 +69,8 @@ export async function joinFaults(
     ];
   if (member !== sha256(authority)) return [foreign];
   if (facts["role"] === role || (await wasTakenOut(reader, inputs))) return [];
-  // The engine creates the new member before it deletes the old one, which would then clear both from the host.
+  // The engine creates the new member before it deletes the old one, which would then clear both
+  // from the host.
   return [
     `${node} is still ${facts["role"]} of this cluster: give it neither role and run \`npx croft up\`, so that it leaves, before it ` +
       `joins as ${role}`,
@@ -75,8 +78,8 @@ export async function joinFaults(
 }
 
 /**
- * A new control plane needs one to join through, and all others in etcd. A cluster's first control plane is a member
- * before this check runs.
+ * A new control plane needs one to join through, and all others in etcd. A cluster's first control
+ * plane is a member before this check runs.
  */
 async function peerFaults(reader: Reader, { node, peers }: NodeInputs): Promise<string[]> {
   const { found, unreachable } = await controlPlaneStatuses(reader, peers);
@@ -99,7 +102,8 @@ async function peerFaults(reader: Reader, { node, peers }: NodeInputs): Promise<
 }
 
 /**
- * Makes the host a node of the cluster, unless it already is one. `joinFaults` must have found nothing.
+ * Makes the host a node of the cluster, unless it already is one. `joinFaults` must have found
+ * nothing.
  * @throws Error if no control plane can let it join
  */
 export async function joinCluster(
@@ -124,8 +128,8 @@ export async function joinCluster(
 }
 
 /**
- * A host that was down when it was taken out does not know that: it still has its record, but the cluster has no such
- * node.
+ * A host that was down when it was taken out does not know that: it still has its record, but the
+ * cluster has no such node.
  */
 async function wasTakenOut(reader: Reader, { peers, node }: NodeInputs): Promise<boolean> {
   const { found } = await controlPlaneStatuses(reader, peers);
@@ -148,7 +152,8 @@ export async function withToken(
   try {
     await use(token);
   } finally {
-    // It expires soon anyway: if the host that issued it has died, that must not hide why its use failed.
+    // It expires soon anyway: if the host that issued it has died, that must not hide why its use
+    // failed.
     await session.run(through, { ...dropToken, vars: { token } }).catch(() => undefined);
   }
 }

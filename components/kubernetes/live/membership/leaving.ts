@@ -16,11 +16,12 @@ const depart = { text: script("remove_node") };
 const reset = { text: script("reset_host") };
 
 /**
- * Takes a node out of the cluster: drains it, removes its etcd member and its node object, and clears the host if it can
- * be reached. The last control plane is just cleared, which destroys the cluster.
+ * Takes a node out of the cluster: drains it, removes its etcd member and its node object, and
+ * clears the host if it can be reached. The last control plane is just cleared, which destroys the
+ * cluster.
  *
- * @throws Error if etcd would lose its quorum, or if no control plane is left that could take the node out; OfflineError
- * if the last control plane is declared offline
+ * @throws Error if etcd would lose its quorum, or if no control plane is left that could take the
+ * node out; OfflineError if the last control plane is declared offline
  */
 export async function leaveCluster(session: Session, inputs: NodeInputs): Promise<void> {
   const { access, node } = inputs;

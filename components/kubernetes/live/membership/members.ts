@@ -43,7 +43,8 @@ export async function controlPlaneStatuses(
 }
 
 /**
- * A control plane through which others can join and leave. Waits for one, since after a power cut they come back by themselves.
+ * A control plane through which others can join and leave. Waits for one, since after a power cut
+ * they come back by themselves.
  * @throws Error with the reason why each of them is unavailable
  */
 export async function readyControlPlane(
@@ -77,9 +78,10 @@ export async function readyControlPlane(
 }
 
 /**
- * The fact `member`: the digest of the CA of the host's cluster, or "yes"; undefined if it is in none.
- * @throws Error if its script failed before it could find out, as on a disk with read errors. Otherwise a working node
- * would be taken for missing, and a join would reset it.
+ * The fact `member`: the digest of the CA of the host's cluster, or "yes"; undefined if it is in
+ * none.
+ * @throws Error if its script failed before it could find out, as on a disk with read errors.
+ * Otherwise a working node would be taken for missing, and a join would reset it.
  */
 export function memberFact({ facts, code, stderr }: Answer, host: string): string | undefined {
   const { member } = facts;
@@ -88,7 +90,10 @@ export function memberFact({ facts, code, stderr }: Answer, host: string): strin
   return member;
 }
 
-/** Why a host can neither initialise nor join a cluster: one sentence, or none. @param facts of `read_foreign_files` */
+/**
+ * Why a host can neither initialise nor join a cluster: one sentence, or none.
+ * @param facts of `read_foreign_files`
+ */
 export function foreignFileFaults(host: string, facts: Answer["facts"]): string[] {
   const files = (facts["foreign_files"] ?? "").trim();
   if (files === "") return [];

@@ -30,7 +30,8 @@ export async function nodeFacts(
 }
 
 /**
- * Sets labels and taints as declared, and uncordons the node if it should take pods. Needs a control plane's credentials.
+ * Sets labels and taints as declared, and uncordons the node if it should take pods. Needs a
+ * control plane's credentials.
  * @param former the labels that were managed before: those no longer declared are removed
  */
 export async function settleNode(

@@ -1,12 +1,16 @@
 import ipaddr from "ipaddr.js";
 
 /**
- * Tells a node's container runtime how to connect pods to the network. Flannel's init container writes it, and Croft only
- * restores it: before flannel runs, it would make a node Ready that cannot start a pod yet.
+ * Tells a node's container runtime how to connect pods to the network. Flannel's init container
+ * writes it, and Croft only restores it: before flannel runs, it would make a node Ready that
+ * cannot start a pod yet.
  */
 export const cniFile = "/etc/cni/net.d/10-flannel.conflist";
 
-/** What flannel writes once it has come up: "FLANNEL_SUBNET=10.244.1.1/24" and so on. Gone after a reboot. */
+/**
+ * What flannel writes once it has come up: "FLANNEL_SUBNET=10.244.1.1/24" and so on. Gone after a
+ * reboot.
+ */
 export const subnetFile = "/run/flannel/subnet.env";
 
 /**

@@ -3,15 +3,17 @@ import { rows, wordAndRest } from "#provider/text";
 import { type Fields, fieldsOf } from "../api/fields";
 
 /**
- * With these annotations of its Node object, flannel tells the other nodes how to reach a node's pods. It writes them
- * when it starts and never checks them again.
+ * With these annotations of its Node object, flannel tells the other nodes how to reach a node's
+ * pods. It writes them when it starts and never checks them again.
  * @see flannel, "Annotations" of its Kubernetes subnet manager
  */
 const prefix = "flannel.alpha.coreos.com/";
 
 /**
- * What a node has to announce to the others, by annotation; nothing while it has no flannel interface.
- * @param interfaces one "flannel.1 2a:80:91:c2:b6:2e" per line; the number is the virtual network's (VNI)
+ * What a node has to announce to the others, by annotation; nothing while it has no flannel
+ * interface.
+ * @param interfaces one "flannel.1 2a:80:91:c2:b6:2e" per line; the number is the virtual network's
+ * (VNI)
  * @param address by which others reach the node
  */
 export function announcementOf(interfaces: string | undefined, address: string) {
@@ -45,7 +47,9 @@ export function wrongAnnotation(
   return `[the node announces ${key.slice(prefix.length)} ${announced}, not ${wanted}]`;
 }
 
-/** An address can be written in several ways, and other versions of flannel add fields to the data. */
+/**
+ * An address can be written in several ways, and other versions of flannel add fields to the data.
+ */
 function sameValue(announced: string | undefined, wanted: string): boolean {
   if (announced === undefined) return false;
   if (wanted.startsWith("{")) {

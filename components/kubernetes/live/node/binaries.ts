@@ -5,7 +5,10 @@ export const binaries = ["kubeadm", "kubectl", "kubelet"] as const;
 
 export const binaryFolders = "/usr/local/lib/croft/kubernetes";
 
-/** Folder of a version's binaries. None of them runs before the node itself switches to that version. */
+/**
+ * Folder of a version's binaries. None of them runs before the node itself switches to that
+ * version.
+ */
 export function binaryFolder(version: string): string {
   return `${binaryFolders}/${version}`;
 }

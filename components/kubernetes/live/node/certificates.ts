@@ -1,15 +1,21 @@
 import { X509Certificate } from "node:crypto";
 import { settled } from "../inputs";
 
-/** Of the certificates that only `pulumi up` renews. Apple's systems refuse a web app's if it is above 825 days. */
+/**
+ * Of the certificates that only `pulumi up` renews. Apple's systems refuse a web app's if it is
+ * above 825 days.
+ */
 export const validityDays = 820;
 
-/** They are renewed from this many days before they expire: at most once a year, and every run leaves well over a year. */
+/**
+ * They are renewed from this many days before they expire: at most once a year, and every run
+ * leaves well over a year.
+ */
 export const renewalDays = 450;
 
 /**
- * With less than this left, a renewal cannot wait. A kubelet renews its own certificate when 70 to 90 per cent of a year are
- * over, at least 36 days before it expires, so by then it has failed to.
+ * With less than this left, a renewal cannot wait. A kubelet renews its own certificate when 70 to
+ * 90 per cent of a year are over, at least 36 days before it expires, so by then it has failed to.
  */
 export const urgentDays = 30;
 
@@ -24,18 +30,21 @@ export interface CertificateExpiry {
   /** Undefined if it is missing or not a certificate. */
   readonly end: Date | undefined;
   /**
-   * Why it is unusable regardless of its expiry: "missing", "without its key", "issued to system:kube-scheduler"; "" if
-   * usable.
+   * Why it is unusable regardless of its expiry: "missing", "without its key", "issued to
+   * system:kube-scheduler"; "" if usable.
    */
   readonly fault: string;
 }
 
-/** PEM of the CA certificates, by file below pki/. Signatures of a CA that is not given are not checked. */
+/**
+ * PEM of the CA certificates, by file below pki/. Signatures of a CA that is not given are not
+ * checked.
+ */
 type Authorities = Readonly<Partial<Record<string, string>>>;
 
 /**
- * The expected common name of each client certificate, which the API takes as the user name. With another identity's
- * certificate, a component runs but lacks the permissions for its work.
+ * The expected common name of each client certificate, which the API takes as the user name. With
+ * another identity's certificate, a component runs but lacks the permissions for its work.
  * @see kubernetes.io, "PKI certificates and requirements"
  */
 const commonNames: Readonly<Partial<Record<string, string>>> = {
@@ -92,7 +101,10 @@ function authorityOf(name: string): string {
   return name === "front-proxy-client.crt" ? "front-proxy-ca.crt" : "ca.crt";
 }
 
-/** Those that must be renewed now. @param days how many those must have left that do not renew themselves */
+/**
+ * Those that must be renewed now.
+ * @param days how many those must have left that do not renew themselves
+ */
 export function dueCertificates(
   ends: readonly CertificateExpiry[],
   now = new Date(),
@@ -109,7 +121,10 @@ export function dueCertificates(
     .sort();
 }
 
-/** "valid", or what is due: "expires in 12 days (2026-12-03): admin.conf, apiserver.crt; missing: etcd/peer.crt". */
+/**
+ * "valid", or what is due: "expires in 12 days (2026-12-03): admin.conf, apiserver.crt; missing:
+ * etcd/peer.crt".
+ */
 export function certificateStatus(
   ends: readonly CertificateExpiry[],
   now = new Date(),

@@ -18,7 +18,8 @@ const SCRIPTS = {
 
 /**
  * Drains or uncordons a node.
- * @param controlPlanes those that may be asked @throws Error with kubectl's message if a pod cannot be evicted
+ * @param controlPlanes those that may be asked
+ * @throws Error with kubectl's message if a pod cannot be evicted
  */
 export async function changeNode(
   session: Session,

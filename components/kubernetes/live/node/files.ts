@@ -16,7 +16,10 @@ export function fileLines(files: readonly SentFile[]): string {
 
 export const pkiFolder = "/etc/kubernetes/pki";
 
-/** The API server's encryption configurations, below that folder. Both decrypt Secrets, but only one encrypts them. */
+/**
+ * The API server's encryption configurations, below that folder. Both decrypt Secrets, but only one
+ * encrypts them.
+ */
 export const encryptionFiles = {
   decrypting: "decrypting.conf",
   encrypting: "encrypting.conf",
@@ -50,7 +53,10 @@ export function sentAuthorities(authorities: Authorities): SentFile[] {
   }));
 }
 
-/** kubeadm's configuration for a single command: the copy that a control plane keeps may be lost or edited. */
+/**
+ * kubeadm's configuration for a single command: the copy that a control plane keeps may be lost or
+ * edited.
+ */
 export const transientConfigFile = "/run/croft-kubeadm.yaml";
 
 /** Input of `receive_files` in a script that runs such a command. */

@@ -19,11 +19,13 @@ export interface KubeconfigFault {
 }
 
 /**
- * Compares with the declaration and not with copies: everything else in a kubeconfig expires with its certificate.
+ * Compares with the declaration and not with copies: everything else in a kubeconfig expires with
+ * its certificate.
  *
  * @param answer with the facts of `read_kubeconfigs`
- * @param own "host:port" of the node's own API server; undefined for a worker. Since 1.36 kubeadm points a control
- * plane's kubelet to it; one that was upgraded from an earlier version uses the common endpoint.
+ * @param own "host:port" of the node's own API server; undefined for a worker. Since 1.36 kubeadm
+ * points a control plane's kubelet to it; one that was upgraded from an earlier version uses the
+ * common endpoint.
  */
 export function kubeconfigFaults(
   { facts }: Pick<Answer, "facts">,
@@ -55,7 +57,10 @@ function inUse(text: string): { readonly cluster: Fields; readonly user: Fields 
   }
 }
 
-/** Other fields can redirect a client too: a proxy, another TLS server name, or disabled verification. */
+/**
+ * Other fields can redirect a client too: a proxy, another TLS server name, or disabled
+ * verification.
+ */
 function clusterFault(
   cluster: Fields,
   places: readonly (string | undefined)[],
@@ -113,7 +118,8 @@ export function renderKubeletConf(
 }
 
 /**
- * With this a host finds the API, trusts only the declared CA, and requests a kubelet's first certificate.
+ * With this a host finds the API, trusts only the declared CA, and requests a kubelet's first
+ * certificate.
  * @param token of the cluster, a secret
  * @see kubernetes.io, "TLS bootstrapping", section "Initial bootstrap authentication"
  */

@@ -7,7 +7,10 @@ const script = shellScripts(__dirname, "kubelet-options.sh", nodeConstants);
 const configure = script("configure_kubelet");
 const strict = { text: script("apply_strict_modes") };
 
-/** @throws Error if the kubelet does not start with the owner's options, after restoring the former ones */
+/**
+ * @throws Error if the kubelet does not start with the owner's options, after restoring the former
+ * ones
+ */
 export async function configureKubelet(session: Session, inputs: NodeInputs): Promise<void> {
   const vars = { options: inputs.kubeletConfig.trimEnd() };
   await session.run(inputs.access, { text: configure, vars });

@@ -4,7 +4,9 @@ export interface NodeFacts {
   readonly annotations: Readonly<Record<string, string>>;
   /** Sorted, without those that Kubernetes itself sets and removes, and without that of a fence. */
   readonly taints: readonly string[];
-  /** Whether it has the taint of a fence, which must stay until the node has its CephFS mount again. */
+  /**
+   * Whether it has the taint of a fence, which must stay until the node has its CephFS mount again.
+   */
   readonly fenced: boolean;
   readonly schedulable: boolean;
   /** "v1.36.2" */
@@ -14,7 +16,10 @@ export interface NodeFacts {
   readonly condition: string;
   /** Its pod CIDRs, "10.244.6.0/24"; none until the cluster has assigned them. */
   readonly podNetworks: readonly string[];
-  /** Since when it has been Ready or not Ready, by the API's clock; undefined before its kubelet has reported. */
+  /**
+   * Since when it has been Ready or not Ready, by the API's clock; undefined before its kubelet has
+   * reported.
+   */
   readonly since: Date | undefined;
 }
 
@@ -32,9 +37,11 @@ interface NodeObject {
 }
 
 /**
- * Taints that the node controllers add and remove by themselves. They never remove `out-of-service`, with which a person
- * releases the pods of a dead node, nor those of a cloud's controllers, which the cluster does not have.
- * @see kubernetes.io, "Taints and Tolerations"; "Node Shutdowns", section "Non-graceful node shutdown handling"
+ * Taints that the node controllers add and remove by themselves. They never remove
+ * `out-of-service`, with which a person releases the pods of a dead node, nor those of a cloud's
+ * controllers, which the cluster does not have.
+ * @see kubernetes.io, "Taints and Tolerations"; "Node Shutdowns", section "Non-graceful node
+ * shutdown handling"
  */
 const ownTaints =
   /^node\.kubernetes\.io\/(not-ready|unreachable|unschedulable|network-unavailable|(memory|disk|pid)-pressure)$/;
@@ -91,7 +98,10 @@ export function labelChanges(
   ];
 }
 
-/** Arguments of `kubectl taint`. A new value replaces the old taint: a node has one per key and effect. */
+/**
+ * Arguments of `kubectl taint`. A new value replaces the old taint: a node has one per key and
+ * effect.
+ */
 export function taintChanges(live: readonly string[], wanted: readonly string[]): string[] {
   const slot = (taint: string) => taint.replace(/=[^:]*/, "");
   const kept = new Set(wanted.map(slot));

@@ -22,7 +22,9 @@ export const READ_NODE = script("read_node");
 
 /** What the host and the API have returned, before it is compared with the declaration. */
 export interface NodeReading {
-  /** Digest of the CA of the cluster that it joined; undefined if the host never completed a join. */
+  /**
+   * Digest of the CA of the cluster that it joined; undefined if the host never completed a join.
+   */
   readonly member: string | undefined;
   /** Its membership record is missing, and only kubeadm's files show that it has joined. */
   readonly unrecorded: boolean;
@@ -44,7 +46,10 @@ export function readNode(answer: Answer): NodeReading {
   };
 }
 
-/** How long a node may be not Ready, for a boot or a restart of what it runs on, before it counts as broken. */
+/**
+ * How long a node may be not Ready, for a boot or a restart of what it runs on, before it counts as
+ * broken.
+ */
 const graceMinutes = 5;
 
 function membershipOf(status: string | undefined, node: NodeFacts | undefined): string {
@@ -73,8 +78,9 @@ function minutesSince(time: Date | undefined): number {
 }
 
 /**
- * The networks that flannel serves instead of the node's present ones; undefined if they agree or flannel has not stated
- * any. A node whose object was recreated has new networks, and flannel only learns of them when it starts.
+ * The networks that flannel serves instead of the node's present ones; undefined if they agree or
+ * flannel has not stated any. A node whose object was recreated has new networks, and flannel only
+ * learns of them when it starts.
  */
 function formerSubnets({ facts }: Answer, node: NodeFacts): string | undefined {
   const subnets = (facts["subnets"] ?? "").split("\n");
@@ -105,7 +111,8 @@ export function networkFault(
 }
 
 /**
- * The inputs as the node has them. What the API did not return stays as declared; only `membership` shows that.
+ * The inputs as the node has them. What the API did not return stays as declared; only `membership`
+ * shows that.
  * @param own "host:port" of the node's own API server. @default it has none
  * @param authorities as for {@link certificateExpiries}
  */
@@ -147,7 +154,10 @@ export function liveNode<I extends NodeInputs>(
   };
 }
 
-/** When each certificate of the node expires. @param authorities and node: as for {@link certificateExpiries} */
+/**
+ * When each certificate of the node expires.
+ * @param authorities and node: as for {@link certificateExpiries}
+ */
 export function expiriesOf(
   { facts }: Answer,
   authorities?: Readonly<Record<string, string>>,
@@ -157,14 +167,18 @@ export function expiriesOf(
   return certificateExpiries(text, authorities, node);
 }
 
-/** A warning about a daemon of the node that is down, quoting its log, or that is about to exit; none if all is well. */
+/**
+ * A warning about a daemon of the node that is down, quoting its log, or that is about to exit;
+ * none if all is well.
+ */
 export function nodeWarnings(node: string, { facts }: Answer): string[] {
   const description = facts["ended"] || facts["ending"];
   return description ? [`${node}: ${description}`] : [];
 }
 
 /**
- * Describes the daemon that has exited on a node, for a wait that depends on it; undefined if all are running.
+ * Describes the daemon that has exited on a node, for a wait that depends on it; undefined if all
+ * are running.
  * @throws Error if it will not come back by itself
  */
 export function exitedOn(node: string, answer: Answer): string | undefined {

@@ -20,12 +20,18 @@ const record = { text: script("restore_record") };
 const restrict = { text: script("restrict_permissions") };
 const restoreCni = { text: script("restore_network") };
 
-/** Restores the kubelet's files as kubeadm created them, and restarts the kubelet; running pods continue. */
+/**
+ * Restores the kubelet's files as kubeadm created them, and restarts the kubelet; running pods
+ * continue.
+ */
 export async function restoreKubeletFiles(session: Session, { access }: NodeInputs): Promise<void> {
   await session.run(access, restoreFiles);
 }
 
-/** Writes kubelet.conf as kubeadm would, and restarts the kubelet. @param own as for {@link renderKubeletConf} */
+/**
+ * Writes kubelet.conf as kubeadm would, and restarts the kubelet.
+ * @param own as for {@link renderKubeletConf}
+ */
 export async function restoreKubeletConf(
   session: Session,
   inputs: NodeInputs,
@@ -35,7 +41,9 @@ export async function restoreKubeletConf(
   await session.run(inputs.access, { ...putKubeletConf, vars });
 }
 
-/** Restores the record of a member that has lost it, with copies of kubeadm's files as they are now. */
+/**
+ * Restores the record of a member that has lost it, with copies of kubeadm's files as they are now.
+ */
 export async function recordMember(session: Session, { access, authority }: NodeInputs) {
   await session.run(access, { ...record, vars: { digest: sha256(authority) } });
 }
@@ -46,9 +54,11 @@ export async function restrictPermissions(session: Session, { access }: NodeInpu
 }
 
 /**
- * Restores the pod network. Without it the node is not Ready and its pods wait; with a wrong one, its next pods are cut off.
+ * Restores the pod network. Without it the node is not Ready and its pods wait; with a wrong one,
+ * its next pods are cut off.
  * @param server "host:port" of the API that the node uses
- * @param seconds to wait for its pod CIDRs; without an answer, those that flannel states are accepted
+ * @param seconds to wait for its pod CIDRs; without an answer, those that flannel states are
+ * accepted
  */
 export async function restoreNetwork(
   session: Session,
@@ -85,7 +95,8 @@ export async function restartKubelet(session: Session, inputs: NodeInputs): Prom
 }
 
 /**
- * Waits until the node's own kubelet finds it in the cluster and, if requested, it is Ready with the declared version.
+ * Waits until the node's own kubelet finds it in the cluster and, if requested, it is Ready with
+ * the declared version.
  * @throws Error on timeout, with the condition that was not met
  */
 export async function awaitNode(
@@ -111,7 +122,10 @@ export async function awaitNode(
     throw new Error(`${inputs.node}: timed out after ${options.seconds} s: ${unmet}`);
 }
 
-/** Why a node of the cluster does not serve yet; "" if it does. A node is Ready before its pods have a network. */
+/**
+ * Why a node of the cluster does not serve yet; "" if it does. A node is Ready before its pods have
+ * a network.
+ */
 function unmetCondition(node: NodeFacts, answer: Answer, { version, address }: NodeInputs): string {
   if (node.kubeletVersion !== version) return `not ${version} yet`;
   if (!node.ready) return notReady(node);

@@ -6,7 +6,10 @@ import { isReady, isUnready, type Pod } from "./pod";
 
 const text = shellScripts(__dirname, "cluster-objects.sh", nodeConstants)("list_cluster_objects");
 
-/** The script that lists a cluster's nodes, pods and claims on a control plane, as the fact `objects`. */
+/**
+ * The script that lists a cluster's nodes, pods and claims on a control plane, as the fact
+ * `objects`.
+ */
 export const listClusterObjects = (timeoutSeconds: number): Script => ({
   text,
   vars: { seconds: String(timeoutSeconds) },
@@ -57,7 +60,10 @@ export function parseClusterObjects(fact: string): ClusterObject[] {
   });
 }
 
-/** The pods that should be ready and are not. Those of a node that is not ready are left out, since the node is the problem. */
+/**
+ * The pods that should be ready and are not. Those of a node that is not ready are left out, since
+ * the node is the problem.
+ */
 export function unreadyAmong(objects: readonly ClusterObject[]): ClusterObject[] {
   const lost = objects
     .filter((object) => object.kind === "Node" && !isReady(object))

@@ -6,9 +6,10 @@ import { factsOfPods } from "./pods";
 import { renewOutlived } from "./replace";
 
 /**
- * Pods that are older than their service account, by "NAMESPACE/ACCOUNT"; none if no API answers. A service account that
- * was deleted and recreated is a different one for the API, which refuses the tokens of the former. The kubelet refreshes
- * a pod's token only after 48 minutes. One listing serves all add-ons, which share it in a preview.
+ * Pods that are older than their service account, by "NAMESPACE/ACCOUNT"; none if no API answers. A
+ * service account that was deleted and recreated is a different one for the API, which refuses the
+ * tokens of the former. The kubelet refreshes a pod's token only after 48 minutes. One listing
+ * serves all add-ons, which share it in a preview.
  */
 export async function outlivedPods(
   reader: Reader,

@@ -34,7 +34,10 @@ export const isReady = ({ status }: Pod) =>
     (condition) => condition.type === "Ready" && condition.status === "True",
   ) === true;
 
-/** Why a pod is not ready: "web is waiting, ErrImagePull: not found". It never includes a container's output. */
+/**
+ * Why a pod is not ready: "web is waiting, ErrImagePull: not found". It never includes a
+ * container's output.
+ */
 export function troubleOf(pod: Pod): string {
   const { conditions = [] } = pod.status ?? {};
   const placed = conditions.find(({ type }) => type === "PodScheduled");
@@ -68,8 +71,8 @@ export const isUnready = (pod: Pod): boolean => shouldRun(pod) && !isReady(pod);
 const STARTUP_SECONDS = 60;
 
 /**
- * Whether a pod has been unready for longer than a start takes. A container in a crash loop may be ready for a moment at each
- * restart, so a back-off of 40 seconds or more counts too.
+ * Whether a pod has been unready for longer than a start takes. A container in a crash loop may be
+ * ready for a moment at each restart, so a back-off of 40 seconds or more counts too.
  */
 export function isFailing(pod: Pod, now: Date): boolean {
   if (!isUnready(pod)) return false;
@@ -85,7 +88,10 @@ export function isFailing(pod: Pod, now: Date): boolean {
   );
 }
 
-/** Whether a pod has exited with an error for good. A node's shutdown leaves its pods in that phase too, beside their successors. */
+/**
+ * Whether a pod has exited with an error for good. A node's shutdown leaves its pods in that phase
+ * too, beside their successors.
+ */
 export const hasFailed = ({ metadata, status }: Pod): boolean =>
   !metadata.deletionTimestamp &&
   status?.phase === "Failed" &&

@@ -51,7 +51,10 @@ export async function factsOfPods(
   return (await firstWith("storage", reader, members, READ_PODS))?.facts ?? {};
 }
 
-/** The failing pods and their causes: one sentence for each of the first, and the number of the others. */
+/**
+ * The failing pods and their causes: one sentence for each of the first, and the number of the
+ * others.
+ */
 export async function unreadyPods(
   reader: Reader,
   members: readonly HostAccess[],
@@ -77,7 +80,10 @@ export async function unreadyPods(
 
 const nameOf = ({ namespace, metadata }: ClusterObject) => `${namespace}/${metadata.name}`;
 
-/** Classes that are the default beside the declared one: claims go to the newest of them, and may wait there for ever. */
+/**
+ * Classes that are the default beside the declared one: claims go to the newest of them, and may
+ * wait there for ever.
+ */
 export async function rivalClasses(
   reader: Reader,
   members: readonly HostAccess[],

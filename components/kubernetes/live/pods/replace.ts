@@ -15,9 +15,9 @@ interface AccountPod extends Pod {
 const timeoutSeconds = 60;
 
 /**
- * Names of pods that are older than the service account they run as. The API treats a recreated account as another one
- * and refuses these pods until the kubelet renews their token, up to 48 minutes later. Only pods with a token, and with
- * an owner that recreates them, count.
+ * Names of pods that are older than the service account they run as. The API treats a recreated
+ * account as another one and refuses these pods until the kubelet renews their token, up to 48
+ * minutes later. Only pods with a token, and with an owner that recreates them, count.
  *
  * @param path of the account: "/api/v1/namespaces/web/serviceaccounts/visits"
  * @throws SilentApiError, RefusedError
@@ -48,7 +48,10 @@ export async function renewOutlived(
   );
 }
 
-/** Replaces pods one after another, waiting for each replacement. @param list the path of a list that has them */
+/**
+ * Replaces pods one after another, waiting for each replacement.
+ * @param list the path of a list that has them
+ */
 export async function replacePods(
   session: Session,
   api: KubernetesApi,

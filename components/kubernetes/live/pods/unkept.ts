@@ -1,4 +1,7 @@
-/** The rule that Croft replaces no pod that has data outside its volumes. unkept.py says what counts as data. */
+/**
+ * The rule that Croft replaces no pod that has data outside its volumes. unkept.py says what counts
+ * as data.
+ */
 import type { Site } from "#inventory/site";
 import type { HostAccess } from "#provider/access";
 import type { Reader, Script } from "#provider/kind";
@@ -19,17 +22,26 @@ export interface UnkeptData {
 export interface UnkeptSearch {
   /** @default all but those of Kubernetes and Croft */
   readonly namespaces?: readonly string[];
-  /** By container, the paths that are about to get a volume. Another check looks after their files. @default none */
+  /**
+   * By container, the paths that are about to get a volume. Another check looks after their files.
+   * @default none
+   */
   readonly covered?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** The containers whose data may be lost. An absent field stands for all, and `pod` is an `instanceOf`. */
+/**
+ * The containers whose data may be lost. An absent field stands for all, and `pod` is an
+ * `instanceOf`.
+ */
 export type AcceptedLoss = Partial<Pick<UnkeptData, "namespace" | "pod" | "container">>;
 
 /** With a part of its UID, since the next pod of a StatefulSet has the same name. */
 const instanceOf = ({ pod, uid }: UnkeptData) => `${pod}.${uid.slice(0, 8)}`;
 
-/** Shell text that prints the findings of the JSON in `$request`. A new node has no containers, and may have no Python. */
+/**
+ * Shell text that prints the findings of the JSON in `$request`. A new node has no containers, and
+ * may have no Python.
+ */
 export const findUnkeptScript = `[ ! -d /run/containerd/io.containerd.runtime.v2.task/k8s.io ] ||
   PATH=$PATH:/usr/local/bin python3 -ISc ${quote(shellFile(__dirname, "unkept.py"))} "$request"`;
 
@@ -38,7 +50,10 @@ export const unkeptProbe = (search: UnkeptSearch = {}): Script => ({
   vars: { request: JSON.stringify(search) },
 });
 
-/** Prints a line for each container of this name whose files a new volume at `hiddenAt` would hide: their folder on the node. */
+/**
+ * Prints a line for each container of this name whose files a new volume at `hiddenAt` would hide:
+ * their folder on the node.
+ */
 export const hiddenFilesProbe = (
   namespace: string,
   container: string,
@@ -88,7 +103,10 @@ export function allowedLosses({ releases }: Site): AcceptedLoss[] {
     });
 }
 
-/** Those, and the pods in `volumes.abandon`. A line that is left over accepts nothing of a pod's successor. */
+/**
+ * Those, and the pods in `volumes.abandon`. A line that is left over accepts nothing of a pod's
+ * successor.
+ */
 export const acceptedLosses = (site: Site): AcceptedLoss[] => [
   ...allowedLosses(site),
   ...(site.volumes?.abandon ?? [])
@@ -108,7 +126,10 @@ export const describeRefusal = (finding: UnkeptData): string =>
 export const drainRefusals = async (...search: Parameters<typeof findUnkept>): Promise<string[]> =>
   (await findUnkept(...search)).map(describeRefusal);
 
-/** Whether a Deployment, StatefulSet or DaemonSet has named this pod. Their random parts have no vowels, and cut a long name. */
+/**
+ * Whether a Deployment, StatefulSet or DaemonSet has named this pod. Their random parts have no
+ * vowels, and cut a long name.
+ */
 export function isPodOf(workload: string, pod: string): boolean {
   if (workload.length > 46) return pod.startsWith(workload.slice(0, 46));
   const suffix = /^(-\d+|(-[bcdfghj-np-tv-xz24-9]{4,10}){1,2})?$/;

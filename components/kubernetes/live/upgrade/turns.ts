@@ -1,6 +1,7 @@
 /**
- * Runs steps one at a time, in the order of the calls. After a failure the others do not start: what broke the first would
- * break them too. For steps that the resource graph does not order, since the same nodes may join in parallel.
+ * Runs steps one at a time, in the order of the calls. After a failure the others do not start:
+ * what broke the first would break them too. For steps that the resource graph does not order,
+ * since the same nodes may join in parallel.
  */
 export class Turns {
   private readonly last = new Map<string, Promise<unknown>>();

@@ -1,8 +1,9 @@
 import { ownEtcd } from "#artifacts/versions";
 
 /**
- * How many minor versions a node may move at once. A control plane one, since kubeadm upgrades a cluster through each of
- * them. A worker as many as its kubelet may lag behind the API, since it may have been off during upgrades.
+ * How many minor versions a node may move at once. A control plane one, since kubeadm upgrades a
+ * cluster through each of them. A worker as many as its kubelet may lag behind the API, since it
+ * may have been off during upgrades.
  * @see kubernetes.io, "Version Skew Policy", section "kubelet"
  */
 export const minorSteps = { controlPlane: 1, worker: 3 } as const;
@@ -10,8 +11,9 @@ export const minorSteps = { controlPlane: 1, worker: 3 } as const;
 const otherServer = ", API server ";
 
 /**
- * "v1.36.2": a node's version; "v1.36.2, API server v1.37.0" if its kubelet and its server differ: an upgrade is unfinished.
- * One version alone would hide that, or let a revert downgrade the server.
+ * "v1.36.2": a node's version; "v1.36.2, API server v1.37.0" if its kubelet and its server differ:
+ * an upgrade is unfinished. One version alone would hide that, or let a revert downgrade the
+ * server.
  */
 export function nodeVersion(kubelet: string, server = kubelet): string {
   return server === kubelet ? kubelet : `${kubelet}${otherServer}${server}`;
@@ -23,7 +25,8 @@ export const versionsIn = (version: string) => version.split(otherServer) as [st
 /**
  * Why a node cannot move from its version to another.
  * @param live what the node runs, in the format of `nodeVersion`; absent for a new node
- * @returns one sentence for each of its versions that cannot; none if it already runs the wanted one
+ * @returns one sentence for each of its versions that cannot; none if it already runs the wanted
+ * one
  */
 export function upgradeFaults(live: string | undefined, wanted: string, steps: number): string[] {
   if (live === undefined) return [];

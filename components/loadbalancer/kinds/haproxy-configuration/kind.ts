@@ -54,7 +54,8 @@ export const kind: Kind<HaproxyConfigurationInputs> = {
     return inputs === undefined ? undefined : { inputs };
   },
 
-  // Existing servers may come from a run whose record was lost, so none is removed before the next read.
+  // Existing servers may come from a run whose record was lost, so none is removed before the next
+  // read.
   create: (session, inputs) => apply(session, inputs, "changed", []),
   // Only a new process reopens frontends that were shut down in the old one.
   update: (session, olds, news) => apply(session, news, "always", olds.strangers),
@@ -67,8 +68,8 @@ export const kind: Kind<HaproxyConfigurationInputs> = {
 const digestLine = /^(\s*description croft )([0-9a-f]{64})$/m;
 
 /**
- * The configuration as the host has it: haproxy.cfg, since that is what takes effect, without the servers that have
- * files of their own, because each of those is a resource.
+ * The configuration as the host has it: haproxy.cfg, since that is what takes effect, without the
+ * servers that have files of their own, because each of those is a resource.
  */
 export function observeConfiguration(
   declared: HaproxyConfigurationInputs,
@@ -89,8 +90,8 @@ export function observeConfiguration(
 }
 
 /**
- * Separates known servers from undeclared ones. A server that is about to leave is no longer declared, but recognised
- * by its unchanged file.
+ * Separates known servers from undeclared ones. A server that is about to leave is no longer
+ * declared, but recognised by its unchanged file.
  */
 function observeServers(
   { text, servers, serverFiles }: HaproxyConfigurationInputs,

@@ -61,14 +61,18 @@ export const kind: Kind<HaproxyServerInputs> = {
   },
 };
 
-/** What follows the name in a "server" line. @see HAProxy 2.6 Configuration Manual, chapter 4.2, server */
+/**
+ * What follows the name in a "server" line.
+ * @see HAProxy 2.6 Configuration Manual, chapter 4.2, server
+ */
 export function renderTarget(address: string, port: number): string {
   return `${bracketed(address)}:${port}`;
 }
 
 /**
- * The server as the balancer has it, from its own file, haproxy.cfg and the running process. If they disagree, the value that
- * differs from the declared one is shown. A server that is missing from haproxy.cfg or from the running process is "absent".
+ * The server as the balancer has it, from its own file, haproxy.cfg and the running process. If
+ * they disagree, the value that differs from the declared one is shown. A server that is missing
+ * from haproxy.cfg or from the running process is "absent".
  *
  * @returns undefined if no trace of it is left
  */
@@ -106,7 +110,10 @@ function firstDifferent<T>(expected: T, values: readonly T[]): T {
   return values.find((value) => value !== expected) ?? expected;
 }
 
-/** Croft sets no options after the target. Any that are found count as part of the address, and so as a difference. */
+/**
+ * Croft sets no options after the target. Any that are found count as part of the address, and so
+ * as a difference.
+ */
 function targetOf({ rest }: ServerLine): { address: string; port: number } {
   const match = /^\[?([^\]\s]+?)\]?:(\d+)$/.exec(rest);
   return match === null

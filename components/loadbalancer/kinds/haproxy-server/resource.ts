@@ -11,13 +11,15 @@ export interface HaproxyServerInputs {
   /** Mesh address of that host. */
   readonly address: string;
   readonly port: number;
-  /** "ready"; a read may also find "maintenance", "drain", "unchecked", another weight, or "absent". */
+  /**
+   * "ready"; a read may also find "maintenance", "drain", "unchecked", another weight, or "absent".
+   */
   readonly administration: string;
 }
 
 /**
- * One server of one backend on one balancer: its line in the configuration and its state in the running process. Delete
- * first drains it for up to 30 seconds.
+ * One server of one backend on one balancer: its line in the configuration and its state in the
+ * running process. Delete first drains it for up to 30 seconds.
  */
 export class HaproxyServer extends kindResource<HaproxyServerInputs, "administration">(
   "croft:loadbalancer:Server",

@@ -41,7 +41,10 @@ export const kind: Kind<MeshHandoverInputs> = {
   delete: () => Promise.resolve(),
 };
 
-/** @param live what the last read saw @returns why the remaining carriers cannot carry the mesh alone */
+/**
+ * @param live what the last read saw
+ * @returns why the remaining carriers cannot carry the mesh alone
+ */
 function handoverFaults(
   carriers: readonly string[],
   live: Pick<MeshHandoverInputs, "carriers" | "unproven">,
@@ -66,7 +69,10 @@ function handoverFaults(
   ];
 }
 
-/** Which peers a host reaches through a carrier now. A host that is declared offline counts as reaching none. */
+/**
+ * Which peers a host reaches through a carrier now. A host that is declared offline counts as
+ * reaching none.
+ */
 async function reachedFrom(
   reader: Reader,
   carrier: string,

@@ -17,8 +17,9 @@ export interface MeshMemberAccess {
 }
 
 /**
- * Guards the removal of a mesh carrier, which the engine would delete without asking: it is refused, with the names of
- * the pairs, unless the remaining carrier has just connected every host with every other. Changes nothing itself.
+ * Guards the removal of a mesh carrier, which the engine would delete without asking: it is
+ * refused, with the names of the pairs, unless the remaining carrier has just connected every host
+ * with every other. Changes nothing itself.
  */
 export class MeshHandover extends kindResource<MeshHandoverInputs, "unproven">(
   "croft:mesh:MeshHandover",

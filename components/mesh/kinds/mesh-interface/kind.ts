@@ -55,7 +55,8 @@ export const kind: Kind<MeshInterfaceInputs> = {
 
   refuse: fixedAddressFaults,
 
-  // Existing peers may come from a run whose record was lost, so none is removed before the next read.
+  // Existing peers may come from a run whose record was lost, so none is removed before the next
+  // read.
   create: (session, inputs) => apply(session, inputs, { strangers: [], rights: {} }),
   update: (session, olds, news) => apply(session, news, olds),
 

@@ -73,8 +73,9 @@ function parseFiles(stamps: string | undefined, keys: string | undefined): PeerF
 }
 
 /**
- * The declared keys, and those of peers about to leave: their file is unchanged since they were declared, and they are on
- * the interface if it is up. A file without its live peer is a copy, which would bring the peer back at the next boot.
+ * The declared keys, and those of peers about to leave: their file is unchanged since they were
+ * declared, and they are on the interface if it is up. A file without its live peer is a copy,
+ * which would bring the peer back at the next boot.
  */
 function knownKeys(
   { peers, peerFiles }: MeshInterfaceInputs,

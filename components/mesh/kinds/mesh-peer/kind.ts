@@ -70,7 +70,8 @@ export const kind: Kind<MeshPeerInputs> = {
   update(session, olds, news) {
     return onEachPart(differing(olds.hosts, news.hosts), (part, host) => {
       const old = olds.hosts[host];
-      // A peer may have roamed from its declared endpoint: setting that again without need would interrupt the session.
+      // A peer may have roamed from its declared endpoint: setting that again without need would
+      // interrupt the session.
       const moved = old?.endpoint !== part.endpoint || old.publicKey !== part.publicKey;
       return apply(session, news, part, old?.publicKey ?? "", moved ? part.endpoint : "");
     });
@@ -86,10 +87,11 @@ export const kind: Kind<MeshPeerInputs> = {
 /**
  * The peer as one host has it, from its file and the live interface.
  *
- * Each field shows the live value if that differs from the declared one, else the file's. The endpoint is an exception:
- * WireGuard sets it to the source of the last authentic packet, so a different live endpoint is drift only if there is no
- * session. If either the file or the live peer is missing, the public key is shown as empty, so that both are written again.
- * The same if another file has the peer too, since the next boot would take the last one's settings.
+ * Each field shows the live value if that differs from the declared one, else the file's. The
+ * endpoint is an exception: WireGuard sets it to the source of the last authentic packet, so a
+ * different live endpoint is drift only if there is no session. If either the file or the live peer
+ * is missing, the public key is shown as empty, so that both are written again. The same if another
+ * file has the peer too, since the next boot would take the last one's settings.
  *
  * @param name in the inventory
  * @returns undefined if both are missing
@@ -128,7 +130,8 @@ function broken(declared: OnHost<PeerSettings>, known: PeerSettings): OnHost<Pee
 
 function observeEndpoint(live: LivePeer, file: PeerSettings, now: number): string {
   if (file.endpoint === "" || live.endpoint === file.endpoint) return file.endpoint;
-  // What a name resolves to is unknown, and it may not resolve at all yet: the interface keeps trying.
+  // What a name resolves to is unknown, and it may not resolve at all yet: the interface keeps
+  // trying.
   if (isIP(file.endpoint.replace(/:\d+$/, "").replace(/^\[|\]$/g, "")) === 0) return file.endpoint;
   if (live.endpoint === "") return "";
   return now - live.handshake <= sessionSeconds ? file.endpoint : live.endpoint;

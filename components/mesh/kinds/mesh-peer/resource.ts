@@ -13,14 +13,16 @@ export interface MeshPeerInputs {
 }
 
 /**
- * One peer as all hosts know it: on each host, a live peer of the running interface and a file that restores it at
- * boot. Changing it never takes an interface down. Delete removes both. There is one resource per peer and not per
- * host, since a leaving peer must be known everywhere until it has left.
+ * One peer as all hosts know it: on each host, a live peer of the running interface and a file that
+ * restores it at boot. Changing it never takes an interface down. Delete removes both. There is one
+ * resource per peer and not per host, since a leaving peer must be known everywhere until it has
+ * left.
  *
- * A host that is no longer declared is not touched: it leaves the mesh, and its own interface takes all its peers with it.
+ * A host that is no longer declared is not touched: it leaves the mesh, and its own interface takes
+ * all its peers with it.
  *
- * The last handshake is read to judge the endpoint, but is no output: an output that differs at every read would make
- * every preview show a refreshed resource.
+ * The last handshake is read to judge the endpoint, but is no output: an output that differs at
+ * every read would make every preview show a refreshed resource.
  */
 export class MeshPeer extends KindResource<MeshPeerInputs> {
   static readonly type = "croft:mesh:MeshPeer";

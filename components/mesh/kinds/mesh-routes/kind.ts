@@ -61,7 +61,10 @@ export const kind: Kind<MeshRoutesInputs> = {
     return inputs && { inputs, warnings: firewallFaults(declared.access.host, answer) };
   },
 
-  /** Checked here, since no other resource of a carrier has all its inputs known in a site's first preview. */
+  /**
+   * Checked here, since no other resource of a carrier has all its inputs known in a site's first
+   * preview.
+   */
   async refuse(reader, { access, carriers }, live) {
     const added = carriers.filter((carrier) => !live?.atBoot.includes(carrier));
     if (added.length === 0) return [];
@@ -120,10 +123,16 @@ function takenFaults(host: string, { facts }: Pick<Answer, "facts">): string[] {
   ];
 }
 
-/** Interfaces of the pods, by the names that flannel gives them. A host without pods has none, and the rules do no harm. */
+/**
+ * Interfaces of the pods, by the names that flannel gives them. A host without pods has none, and
+ * the rules do no harm.
+ */
 const podInterfaces = ["cni0", "flannel.1"];
 
-/** What the facts of `read_shut_out` mean, and how to allow the mesh's traffic; empty if it is allowed. */
+/**
+ * What the facts of `read_shut_out` mean, and how to allow the mesh's traffic; empty if it is
+ * allowed.
+ */
 function firewallFaults(host: string, { facts }: Pick<Answer, "facts">): string[] {
   const carriers = words(facts["shut_out"]);
   if (carriers.length === 0) return [];

@@ -38,7 +38,8 @@ export function observeRoutes(
 }
 
 /**
- * Addresses of the mesh on other interfaces than its carriers. The host then answers itself in place of the member.
+ * Addresses of the mesh on other interfaces than its carriers. The host then answers itself in
+ * place of the member.
  * @param found rows of "ADDRESS INTERFACE"
  */
 function strayAddresses(found: readonly string[]): string[] {
@@ -60,7 +61,10 @@ export function routedServices({ services }: Pick<MeshRoutesInputs, "services">)
   return /^\S+\/\d+/.exec(services)?.[0] ?? "";
 }
 
-/** Services must take the same carriers as the mesh. If not, says which they take, or that they have no route. */
+/**
+ * Services must take the same carriers as the mesh. If not, says which they take, or that they have
+ * no route.
+ */
 function observeServices(
   declared: MeshRoutesInputs,
   carriers: readonly string[],
@@ -75,7 +79,9 @@ function observeServices(
   return through.length === 0 ? "no route" : `${services} through ${through.join(", ")}`;
 }
 
-/** The carriers after the next boot, in order, from rows of "NAME METRIC". A wrong metric is noted. */
+/**
+ * The carriers after the next boot, in order, from rows of "NAME METRIC". A wrong metric is noted.
+ */
 function observeFiles(files: readonly string[]): string[] {
   const entries = files.map((file) => {
     const [name = "", ...metric] = file.split(" ");

@@ -10,7 +10,8 @@ export interface Rule {
 }
 
 /**
- * @param text "32765: from all to 10.66.0.12 prohibit", or "from all" alone where the rule names no destination
+ * @param text "32765: from all to 10.66.0.12 prohibit", or "from all" alone where the rule names no
+ * destination
  * @returns undefined if it is not a rule
  */
 export function parseRule(text: string): Rule | undefined {
@@ -20,8 +21,9 @@ export function parseRule(text: string): Rule | undefined {
 }
 
 /**
- * Rules for a part of the network, or for a larger one around it. Rules for all traffic, such as a VPN's, are not ours
- * to judge. Rules that exclude the network ("not") or look up the main table, which has the mesh's routes, do no harm.
+ * Rules for a part of the network, or for a larger one around it. Rules for all traffic, such as a
+ * VPN's, are not ours to judge. Rules that exclude the network ("not") or look up the main table,
+ * which has the mesh's routes, do no harm.
  */
 export function rulesInto(network: string, rules: readonly string[]): string[] {
   const mesh = parseNetwork(network)!;

@@ -81,7 +81,8 @@ async function apply(session: Session, news: TincNodeInputs, olds: TincNodeInput
 const otherKey = "[differs, or missing]";
 
 /**
- * The node as its host has it. A daemon that runs with an older configuration than its files counts as not running.
+ * The node as its host has it. A daemon that runs with an older configuration than its files counts
+ * as not running.
  *
  * @param keyHash of the declared private key
  * @returns undefined when nothing of it is there

@@ -9,7 +9,10 @@ export interface TincNodeInputs {
   readonly network: string;
   /** "tinc0" */
   readonly interface: string;
-  /** The node's own files by path under /etc/tinc/<network>/, without peers and without the private key. */
+  /**
+   * The node's own files by path under /etc/tinc/<network>/, without peers and without the private
+   * key.
+   */
   readonly files: TincFiles;
   /** RSA, PEM. Wrap it in `pulumi.secret`. */
   readonly privateKey: string;
@@ -32,8 +35,9 @@ export interface TincNodeInputs {
 }
 
 /**
- * tinc 1.0 on one host: its own files, private key, unit and interface. An address or MTU that was changed by hand is
- * corrected without a restart, and undeclared files are removed. Delete stops tinc and removes its directory.
+ * tinc 1.0 on one host: its own files, private key, unit and interface. An address or MTU that was
+ * changed by hand is corrected without a restart, and undeclared files are removed. Delete stops
+ * tinc and removes its directory.
  *
  * @see tinc.conf(5), tincd(8)
  */

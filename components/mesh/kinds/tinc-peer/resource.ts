@@ -22,9 +22,10 @@ export interface TincPeerSettings {
 }
 
 /**
- * One peer as the tinc of all hosts knows it: its host file, whether this host connects to it, and what to do when it
- * comes and goes. Applied by a reload, for which tinc drops only its connection to this peer. Delete removes the files
- * and thereby the peer. A host that is no longer declared is not touched, as with MeshPeer.
+ * One peer as the tinc of all hosts knows it: its host file, whether this host connects to it, and
+ * what to do when it comes and goes. Applied by a reload, for which tinc drops only its connection
+ * to this peer. Delete removes the files and thereby the peer. A host that is no longer declared is
+ * not touched, as with MeshPeer.
  */
 export class TincPeer extends KindResource<TincPeerInputs> {
   static readonly type = "croft:mesh:TincPeer";

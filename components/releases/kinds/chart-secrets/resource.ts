@@ -8,7 +8,10 @@ export interface ChartSecretsInputs {
   /** An administrator's; secret. */
   readonly kubeconfig: string;
   readonly place: SecretsPlace;
-  /** Of the local volume that has that place, so that a move is a change. @default absent: it is on shared storage */
+  /**
+   * Of the local volume that has that place, so that a move is a change.
+   * @default absent: it is on shared storage
+   */
   readonly location?: string;
   readonly generated: GeneratedKeys;
   /** Helm's. Each may generate new values. */
@@ -17,7 +20,10 @@ export interface ChartSecretsInputs {
   readonly unkept: readonly string[];
 }
 
-/** The copy of a chart's generated secrets beside its volumes. Delete does nothing, since the volumes stay too. */
+/**
+ * The copy of a chart's generated secrets beside its volumes. Delete does nothing, since the
+ * volumes stay too.
+ */
 export class ChartSecrets extends kindResource<ChartSecretsInputs, "unkept">(
   "croft:releases:ChartSecrets",
   { unkept: [] },

@@ -52,8 +52,8 @@ export function problemOf({ claim, volumes }: Binding, wanted: string): string |
 }
 
 /**
- * A reserved volume is bound whatever class its claim has, and before a provisioner is asked. The type of its path keeps a pod from
- * starting without the data.
+ * A reserved volume is bound whatever class its claim has, and before a provisioner is asked. The
+ * type of its path keeps a pod from starting without the data.
  * @see kubernetes.io, "Persistent Volumes", "Reserving a PersistentVolume"
  */
 export function renderVolume(claim: string, { host, size, accessModes }: LocalClaim) {

@@ -17,8 +17,9 @@ export interface ChartVolumesInputs {
 }
 
 /**
- * A PersistentVolume for each local claim of a chart, which is reserved for it. A binding cannot change, so a claim that has moved is
- * deleted and created again. It touches no data. Delete keeps the volumes, since the claims of a StatefulSet outlast their release.
+ * A PersistentVolume for each local claim of a chart, which is reserved for it. A binding cannot
+ * change, so a claim that has moved is deleted and created again. It touches no data. Delete keeps
+ * the volumes, since the claims of a StatefulSet outlast their release.
  */
 export class ChartVolumes extends kindResource<ChartVolumesInputs, "problems">(
   "croft:releases:ChartVolumes",

@@ -36,7 +36,8 @@ export async function checkRelease(
   if (record === undefined)
     await checkEdit(session, inputs, await awaitEdited(session, inputs, isFirst));
   else await finishUpgrade(session, inputs, undefined, () => awaitUpgraded(session, inputs));
-  // Last, since the state keeps the former inputs of a failed check, and so would not tell that an undone edit needs one.
+  // Last, since the state keeps the former inputs of a failed check, and so would not tell that an
+  // undone edit needs one.
   if (newest !== undefined) await withApi(kubeconfig, (api) => markPassed(api, newest));
 }
 

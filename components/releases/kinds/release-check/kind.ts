@@ -27,7 +27,8 @@ export const kind: Kind<ReleaseCheckInputs> = {
     upgrade: "silent",
     secrets: "silent",
   },
-  // With --continue-on-error, the engine checks these inputs after Helm has failed, and only then skips the step.
+  // With --continue-on-error, the engine checks these inputs after Helm has failed, and only then
+  // skips the step.
   optional: ["revision", "secretsDigest"],
   onlyChecks: true,
   id: ({ release }) => release,
@@ -42,7 +43,8 @@ export const kind: Kind<ReleaseCheckInputs> = {
   async read(_reader, declared) {
     const { release, namespace, timeoutSeconds } = declared;
     const isMarked = !hasRevision(declared) || !isDigest(declared.revision);
-    // Helm may be about to install it again with the same inputs, as on a cluster that was created again.
+    // Helm may be about to install it again with the same inputs, as on a cluster that was created
+    // again.
     const unknown = Boolean(timeoutSeconds) && "unknown";
     const found = await withApi(declared.kubeconfig, async (api): Promise<Found> => {
       const [record, [newest]] = await Promise.all([

@@ -1,4 +1,7 @@
-/** Helm calls a revision `deployed` as soon as it has written the objects, so its record gets an annotation once it has passed its check. */
+/**
+ * Helm calls a revision `deployed` as soon as it has written the objects, so its record gets an
+ * annotation once it has passed its check.
+ */
 import type { KubernetesApi } from "#components/kubernetes/live/api/api";
 import type { Revision } from "#components/kubernetes/live/api/helm-records";
 

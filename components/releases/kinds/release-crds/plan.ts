@@ -30,7 +30,10 @@ export const stampOf = (crd: Fields) =>
 export const specDigest = (crd: Fields) =>
   sha256(JSON.stringify(without(fieldsOf(crd["spec"]), "conversion"))).slice(0, 12);
 
-/** The release that has it as a template, or another one that has applied it first and still declares it. */
+/**
+ * The release that has it as a template, or another one that has applied it first and still
+ * declares it.
+ */
 export function otherOwner(live: Fields, { sharedWith }: ReleaseCrdsInputs): string | undefined {
   const byHelm = annotationsOf(live)["meta.helm.sh/release-name"] as string | undefined;
   return (
@@ -74,8 +77,9 @@ export const originOf = (live: Fields) =>
   stampOf(live).live === specDigest(live) ? stampOf(live).chart : undefined;
 
 /**
- * Why a CRD stays as it is; undefined if the chart's definition replaces it. The API server drops the fields that a CRD lacks from
- * every object that it writes, so only a newer version of the same chart may remove any.
+ * Why a CRD stays as it is; undefined if the chart's definition replaces it. The API server drops
+ * the fields that a CRD lacks from every object that it writes, so only a newer version of the same
+ * chart may remove any.
  */
 export function reasonToKeep(
   live: Fields,

@@ -137,7 +137,10 @@ async function unmountedWarnings(reader: Reader, inputs: ReleaseDataInputs): Pro
   return (await Promise.all(warnings)).flat();
 }
 
-/** If a run for some releases recorded the edit of another one, the run that applies it would not be guarded. */
+/**
+ * If a run for some releases recorded the edit of another one, the run that applies it would not be
+ * guarded.
+ */
 function otherReleaseRefusals(declared: ReleaseDataInputs, live?: ReleaseDataInputs): string[] {
   const inputs = ["volumes", "secrets", ...(live?.mounts ? (["mounts"] as const) : [])] as const;
   const edited = inputs.flatMap((input) =>

@@ -20,7 +20,10 @@ export interface ReleaseDataInputs {
   /** The namespace of each release, in which its running containers are found. */
   readonly namespaces: Readonly<Record<string, string>>;
   readonly impliedNamespaces: ImpliedNamespaces;
-  /** Claims and paths whose data may be left behind, and containers, as "RELEASE/CONTAINER", whose files a new volume may hide. */
+  /**
+   * Claims and paths whose data may be left behind, and containers, as "RELEASE/CONTAINER", whose
+   * files a new volume may hide.
+   */
   readonly abandoned: readonly string[];
   /** The directory of all claims but the local ones, and the hosts that have it. */
   readonly directory: string;
@@ -35,7 +38,9 @@ export interface ReleaseDataInputs {
 }
 
 /**
- * Remembers which volumes and secrets the releases' containers have. It refuses a change that would leave a volume's data behind
- * or hide a container's files, and a new seed of generated secrets. It warns of another changed secret and of a disk that is not mounted. It changes no data on any host.
+ * Remembers which volumes and secrets the releases' containers have. It refuses a change that would
+ * leave a volume's data behind or hide a container's files, and a new seed of generated secrets. It
+ * warns of another changed secret and of a disk that is not mounted. It changes no data on any
+ * host.
  */
 export class ReleaseData extends kindResource<ReleaseDataInputs>("croft:releases:ReleaseData") {}

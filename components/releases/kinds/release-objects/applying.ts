@@ -3,8 +3,9 @@ import { type Fields, fieldsOf, without } from "#components/kubernetes/live/api/
 import type { Released } from "../../live/manifest";
 
 /**
- * Helm's own name. Helm 3 patches what its manifests changed, whoever owns the fields. Helm 4 uses server-side apply
- * under this name, and would find another manager's fields in conflict at the next upgrade.
+ * Helm's own name. Helm 3 patches what its manifests changed, whoever owns the fields. Helm 4 uses
+ * server-side apply under this name, and would find another manager's fields in conflict at the
+ * next upgrade.
  */
 const manager = "helm";
 
@@ -14,15 +15,19 @@ export interface WriteMode {
 
 const queryOf = ({ dryRun }: WriteMode) => `fieldManager=${manager}${dryRun ? "&dryRun=All" : ""}`;
 
-/** The object as the API has it after an apply (or would have it, in a dry run), or why the API refused. */
+/**
+ * The object as the API has it after an apply (or would have it, in a dry run), or why the API
+ * refused.
+ */
 export type Applied =
   { readonly object: Readonly<Record<string, unknown>> } | { readonly refusal: RefusedError };
 
 /**
- * Applies the released fields server-side, which leaves all others alone. List items are matched by a key (a Service's
- * port by its number), so an item whose key was edited stays beside the released one, and both together may be invalid:
- * two ports with one name. Then a merge patch replaces the lists as a whole. It also serves charts with fields that the
- * API does not know: an apply refuses them, while Helm sends them regardless.
+ * Applies the released fields server-side, which leaves all others alone. List items are matched by
+ * a key (a Service's port by its number), so an item whose key was edited stays beside the released
+ * one, and both together may be invalid: two ports with one name. Then a merge patch replaces the
+ * lists as a whole. It also serves charts with fields that the API does not know: an apply refuses
+ * them, while Helm sends them regardless.
  *
  * @throws SilentApiError
  */
@@ -39,7 +44,10 @@ export async function applyReleased(
   return "object" in merged ? merged : applied;
 }
 
-/** Codes of a refused apply after which a merge may succeed: bad request, a server that cannot apply, invalid, and schema. */
+/**
+ * Codes of a refused apply after which a merge may succeed: bad request, a server that cannot
+ * apply, invalid, and schema.
+ */
 const mayMerge = new Set([400, 415, 422, 500]);
 
 /**
@@ -56,7 +64,8 @@ export function createReleased(
 }
 
 /**
- * Replaces an object that has just been read. It names no version, since every status that a controller writes would be a conflict.
+ * Replaces an object that has just been read. It names no version, since every status that a
+ * controller writes would be a conflict.
  * @throws SilentApiError
  */
 export function replaceObject(
@@ -81,12 +90,17 @@ async function outcomeOf(request: Promise<Fields | undefined>): Promise<Applied>
   }
 }
 
-/** What may be shown of a refusal: the API quotes what it refuses, which for a Secret is its content. */
+/**
+ * What may be shown of a refusal: the API quotes what it refuses, which for a Secret is its
+ * content.
+ */
 export function quotable({ kind }: Released, { reason, message }: RefusedError): string {
   return kind === "Secret" ? reason : message;
 }
 
-/** The API's error while an admission or conversion webhook is starting, or has no certificate yet. */
+/**
+ * The API's error while an admission or conversion webhook is starting, or has no certificate yet.
+ */
 export const isWebhookDown = (message: string): boolean =>
   /failed calling webhook|conversion webhook for .* failed/.test(message);
 

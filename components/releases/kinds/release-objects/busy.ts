@@ -16,7 +16,8 @@ import {
 type Api = Pick<KubernetesApi, "get" | "delete">;
 
 /**
- * The Lease of an operation on the release that is not a part of this run. That of an upgrade is, since a stack has one run at a time.
+ * The Lease of an operation on the release that is not a part of this run. That of an upgrade is,
+ * since a stack has one run at a time.
  * @throws SilentApiError, RefusedError
  */
 export async function foreignLease(api: Api, release: string): Promise<Lease | undefined> {
@@ -32,8 +33,8 @@ export async function foreignLease(api: Api, release: string): Promise<Lease | u
 }
 
 /**
- * Returns when that operation has finished or its Lease has expired. There is no timeout, since the first backup of many files takes
- * hours, and one that stalls ends by itself.
+ * Returns when that operation has finished or its Lease has expired. There is no timeout, since the
+ * first backup of many files takes hours, and one that stalls ends by itself.
  */
 export async function awaitForeignLease(
   session: Pick<Session, "signal" | "progress">,
@@ -51,7 +52,10 @@ export async function awaitForeignLease(
   await poll(session, Infinity, isIdle, intervalSeconds);
 }
 
-/** After Helm has failed, no ReleaseCheck follows that would free the Lease. Without it, the backup's host starts what is still stopped. */
+/**
+ * After Helm has failed, no ReleaseCheck follows that would free the Lease. Without it, the
+ * backup's host starts what is still stopped.
+ */
 export async function freeUpgradeLease(api: Api, release: string): Promise<void> {
   const path = leasePath(release);
   const lease = await api.get<Lease>(path);

@@ -1,6 +1,7 @@
 /**
- * The inventory declares the containers of a release from images completely, so a field that was added to one is drift. Neither an
- * apply nor Helm's patch would remove it. The API fills in the defaults of a replaced container, so those are no difference.
+ * The inventory declares the containers of a release from images completely, so a field that was
+ * added to one is drift. Neither an apply nor Helm's patch would remove it. The API fills in the
+ * defaults of a replaced container, so those are no difference.
  */
 import { isMapping } from "#inventory/is-mapping";
 import { differingFields } from "#components/kubernetes/live/api/differences";
@@ -17,7 +18,8 @@ export const ownsContainers = ({ chart }: StoredRelease, { kind }: Released): bo
   chart.metadata.name === ownChartName && ["Deployment", "CronJob"].includes(kind);
 
 /**
- * Like `applyReleased`, and also removes what was added to the released containers. It writes once, so the pods restart once.
+ * Like `applyReleased`, and also removes what was added to the released containers. It writes once,
+ * so the pods restart once.
  * @throws SilentApiError
  */
 export async function applyWithContainers(
@@ -37,9 +39,11 @@ export async function applyWithContainers(
 }
 
 /**
- * Resets the containers of a revision that Helm is about to replace. Images and replicas stay as they are, so that no other version
- * starts on the data. A workload that is missing, or invalid without its other fields, is left to Helm.
- * @returns the differences, by "Kind namespace/name path" @throws SilentApiError, RefusedError, ManifestError
+ * Resets the containers of a revision that Helm is about to replace. Images and replicas stay as
+ * they are, so that no other version starts on the data. A workload that is missing, or invalid
+ * without its other fields, is left to Helm.
+ * @returns the differences, by "Kind namespace/name path"
+ * @throws SilentApiError, RefusedError, ManifestError
  */
 export async function resetContainers(
   api: KubernetesApi,
@@ -67,7 +71,10 @@ export async function resetContainers(
   return differences;
 }
 
-/** A live workload with only the names of added environment variables, since their values may be secrets. */
+/**
+ * A live workload with only the names of added environment variables, since their values may be
+ * secrets.
+ */
 export function withoutAddedValues(live: Fields, object: Released): Fields {
   return mapContainers(live, object, (container, released) => {
     const env = (container["env"] as Fields[] | undefined)?.map((variable) =>

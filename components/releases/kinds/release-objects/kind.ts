@@ -228,7 +228,8 @@ async function reconcile(
         return seen.newest;
       },
     });
-    // Only now, since a restart would disturb the dumps of the backup, and the check of the web apps before it.
+    // Only now, since a restart would disturb the dumps of the backup, and the check of the web
+    // apps before it.
     if (edited) await resetContainers(api, edited, { dryRun: false });
     // The same as the read's, which the preview has shown.
     return { description: descriptionOf(seen.newest, values) };
@@ -250,7 +251,9 @@ function editedAndReplaced(
   return isEdited && hasOtherVersions(deployed, versions) ? deployed : undefined;
 }
 
-/** Repairs the objects, and marks an unfinished revision as failed. @returns the release afterwards */
+/**
+ * Repairs the objects, and marks an unfinished revision as failed. @returns the release afterwards
+ */
 async function repairObjects(
   session: Session,
   api: HttpsApi,
@@ -260,7 +263,8 @@ async function repairObjects(
   const { namespace, release, versions } = inputs;
   const { newest, pending, failed } = found;
   if (failed && wasApplied(failed)) await supersedeBy(api, failed);
-  // Nobody knows which objects an unfinished revision has written, and Helm will patch from the last deployed one.
+  // Nobody knows which objects an unfinished revision has written, and Helm will patch from the
+  // last deployed one.
   const former = pending && (await lastDeployed(api, namespace, release));
   const surveyed = former ? await survey(api, former) : found.surveyed;
   // The version that Helm is about to replace must not start: the data may already be another's.
@@ -274,8 +278,8 @@ async function repairObjects(
 }
 
 /**
- * A backup or restore starts again what it has stopped, so replica counts and suspended jobs are no drift. The entry `busy`
- * makes the run wait for it before Helm runs.
+ * A backup or restore starts again what it has stopped, so replica counts and suspended jobs are no
+ * drift. The entry `busy` makes the run wait for it before Helm runs.
  */
 function duringWork(work: Lease | undefined, differences: Record<string, string>) {
   if (work === undefined) return differences;

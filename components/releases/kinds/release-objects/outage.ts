@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from "node:util";
 import type { ReleaseObjectsInputs } from "./resource";
 
 /**
- * Pulumi's kubernetes plugin contacts the API once, when the run begins, and again only if its kubeconfig changes. If that
- * fails, it skips all edits with a warning, even after the run has repaired the API.
+ * Pulumi's kubernetes plugin contacts the API once, when the run begins, and again only if its
+ * kubeconfig changes. If that fails, it skips all edits with a warning, even after the run has
+ * repaired the API.
  */
 export const skippedAfterOutage = (release: string): string =>
   `${release} was left as it is, because the Kubernetes API was unavailable when this run began; run \`npx croft up\` again`;
@@ -24,7 +25,10 @@ export function noteAvailability(
   else unavailable.set(release, kubeconfig);
 }
 
-/** @throws Error if Helm is going to skip an edit, so that the release is not stopped for it, and the run does not pass */
+/**
+ * @throws Error if Helm is going to skip an edit, so that the release is not stopped for it, and
+ * the run does not pass
+ */
 export function refuseSkippedEdit(olds: ReleaseObjectsInputs, news: ReleaseObjectsInputs): void {
   if (unavailable.get(news.release) !== news.kubeconfig) return;
   if (!isDeepStrictEqual([olds.values, olds.versions], [news.values, news.versions]))

@@ -46,13 +46,15 @@ export async function readWithRetries(
 
 export interface Found extends Records {
   /**
-   * The objects of the deployed revision. None if the newest revision failed: its changes are not reverted, since the
-   * revision that follows would only make them again.
+   * The objects of the deployed revision. None if the newest revision failed: its changes are not
+   * reverted, since the revision that follows would only make them again.
    */
   readonly surveyed: readonly Surveyed[];
   /** The pods of the failed revision that are not ready, and why. */
   readonly unready: readonly string[];
-  /** How the containers of the failed revision were edited, as happens in the search for the cause. */
+  /**
+   * How the containers of the failed revision were edited, as happens in the search for the cause.
+   */
   readonly edits: Readonly<Record<string, string>>;
   /** The Lease of another operation that is running. */
   readonly work: Lease | undefined;
@@ -117,7 +119,10 @@ export async function readRelease(
 
 const expected = [SilentApiError, RefusedError, ManifestError];
 
-/** The API accepts a NetworkPolicy whether or not anything enforces it, so nothing else warns the owner. */
+/**
+ * The API accepts a NetworkPolicy whether or not anything enforces it, so nothing else warns the
+ * owner.
+ */
 export async function policyWarnings(
   api: Pick<KubernetesApi, "get">,
   release: string,

@@ -8,12 +8,16 @@ import { renewOutlived, replacePods } from "#components/kubernetes/live/pods/rep
 import { Resources, within } from "./resources";
 import { isAccount, leaving, missing, type Surveyed, unanswered } from "./survey";
 
-/** Seconds to wait for what must come or go first: a CRD's new kind, an object that is being deleted. */
+/**
+ * Seconds to wait for what must come or go first: a CRD's new kind, an object that is being
+ * deleted.
+ */
 const timeoutSeconds = 60;
 
 /**
- * Applies the objects that differ, in the manifest's order: a CRD comes before its objects. Waits for no pods, except
- * those that replace pods older than their service account, or started on an edit.
+ * Applies the objects that differ, in the manifest's order: a CRD comes before its objects. Waits
+ * for no pods, except those that replace pods older than their service account, or started on an
+ * edit.
  * @throws Error naming the object that the API refuses; SilentApiError
  */
 export async function repair(

@@ -59,7 +59,9 @@ function discover(api: KubernetesApi, path: string): Promise<Discovered | undefi
   return request;
 }
 
-/** The object with a namespace if its kind has one, and without otherwise, whatever the chart says. */
+/**
+ * The object with a namespace if its kind has one, and without otherwise, whatever the chart says.
+ */
 export function within(object: Released, { namespace }: Place): Released {
   const metadata = {
     ...without(object.metadata, "namespace"),

@@ -11,8 +11,9 @@ type Values = Readonly<Record<string, unknown>>;
 export const insteadOf = (revision: number) => `${mark}, instead of revision ${revision}`;
 
 /**
- * The description that the release is declared with. It changes if the newest revision is somebody else's, has failed
- * or has undeclared values: Helm creates a new revision only if an input changes, and this is that input.
+ * The description that the release is declared with. It changes if the newest revision is somebody
+ * else's, has failed or has undeclared values: Helm creates a new revision only if an input
+ * changes, and this is that input.
  *
  * @returns "Croft", "Croft, instead of revision 7"
  */
@@ -27,8 +28,9 @@ export function descriptionOf(newest: StoredRelease | undefined, values: Values)
 }
 
 /**
- * Undeclared values of a revision, by path: `{ "values.greeting": "undeclared" }`. Values that were declared
- * differently are the release's own difference. The values themselves are not quoted: they may be secrets.
+ * Undeclared values of a revision, by path: `{ "values.greeting": "undeclared" }`. Values that were
+ * declared differently are the release's own difference. The values themselves are not quoted: they
+ * may be secrets.
  */
 export function addedValues(
   { config = {} }: StoredRelease,

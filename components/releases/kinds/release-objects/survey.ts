@@ -96,8 +96,8 @@ async function differencesOf(
     const differences = differingFields(quoted, applied.object, "released");
     if (isLeftStopped(live, object))
       differences[stopFieldOf(object)] = "left stopped by an interrupted operation";
-    // A controller may have written between the two requests, which is no difference: a dry run keeps the version it
-    // began with.
+    // A controller may have written between the two requests, which is no difference: a dry run
+    // keeps the version it began with.
     const moved = metadata(live, "resourceVersion") !== metadata(applied.object, "resourceVersion");
     if (!moved || attempt === maxAttempts || Object.keys(differences).length === 0)
       return differences;
@@ -115,7 +115,10 @@ export const isLeftStopped = (live: Fields, object: Released): boolean =>
   isDeclaredStopped(live) &&
   at(object, stopFieldOf(object)) === undefined;
 
-/** Objects that may go once they are done do not count: Jobs (`ttlSecondsAfterFinished`), and Pods that are not restarted. */
+/**
+ * Objects that may go once they are done do not count: Jobs (`ttlSecondsAfterFinished`), and Pods
+ * that are not restarted.
+ */
 function absent({ kind, spec }: Released): Differences {
   const restarts = (isMapping(spec) ? spec["restartPolicy"] : undefined) ?? "Always";
   return kind === "Job" || (kind === "Pod" && restarts !== "Always") ? {} : { "": missing };
@@ -134,7 +137,10 @@ function metadata(object: Readonly<Record<string, unknown>>, field: string): unk
   return isMapping(metadata) ? metadata[field] : undefined;
 }
 
-/** The names of the pods that have started on the edited data of a ConfigMap or Secret, and would keep them after its repair. */
+/**
+ * The names of the pods that have started on the edited data of a ConfigMap or Secret, and would
+ * keep them after its repair.
+ */
 async function podsOnEdit(
   api: KubernetesApi,
   path: string,
@@ -148,7 +154,10 @@ async function podsOnEdit(
   return pods.filter((pod) => live && hasStartedOn(pod, live)).map((pod) => pod.metadata.name);
 }
 
-/** The API notes when somebody has set a key, but not when one was removed. Then every pod that uses the object counts. */
+/**
+ * The API notes when somebody has set a key, but not when one was removed. Then every pod that uses
+ * the object counts.
+ */
 function hasStartedOn(pod: object, edited: Fields): boolean {
   const usesIt = refersTo(at(pod, "spec"), String(edited["kind"]), at(edited, "metadata.name"));
   const [since = ""] = listAt(edited, "metadata.managedFields")

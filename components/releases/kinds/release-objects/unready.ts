@@ -11,8 +11,9 @@ import {
 import { type Released, releasedObjects } from "../../live/manifest";
 
 /**
- * Pods of a release that are not ready, and why: "pod visits-5f4b78d47c-bnjx4: web is waiting, ErrImagePull: not found".
- * Helm waits for them and reports only a timeout. What a terminated container printed is left out: it may hold anything.
+ * Pods of a release that are not ready, and why: "pod visits-5f4b78d47c-bnjx4: web is waiting,
+ * ErrImagePull: not found". Helm waits for them and reports only a timeout. What a terminated
+ * container printed is left out: it may hold anything.
  * @throws ManifestError, and whatever `get` does
  */
 export async function unreadyPods(api: KubernetesApi, stored: StoredRelease): Promise<string[]> {
@@ -24,7 +25,8 @@ export async function unreadyPods(api: KubernetesApi, stored: StoredRelease): Pr
 }
 
 /**
- * The pods of each workload of a release and of each hook that is running or has failed, and the path of their collection in the API.
+ * The pods of each workload of a release and of each hook that is running or has failed, and the
+ * path of their collection in the API.
  * @throws ManifestError, and whatever `get` does
  */
 export function podsByWorkload(

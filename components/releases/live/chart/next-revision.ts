@@ -1,4 +1,6 @@
-/** What the next revision of a chart changes. The preview shows it, and the run acts on the same. */
+/**
+ * What the next revision of a chart changes. The preview shows it, and the run acts on the same.
+ */
 import { type KubernetesApi, RefusedError } from "#components/kubernetes/live/api/api";
 import { annotationsOf, type Fields } from "#components/kubernetes/live/api/fields";
 import type { StoredRelease } from "#components/kubernetes/live/api/helm-records";
@@ -104,7 +106,10 @@ export async function liveWorkloads(
   return (await Promise.all(found)).flat();
 }
 
-/** The API validates a new object before it finds that the name is taken, so a conflict shows that only the change is invalid. */
+/**
+ * The API validates a new object before it finds that the name is taken, so a conflict shows that
+ * only the change is invalid.
+ */
 async function needsRecreation(
   api: KubernetesApi,
   { object, place }: LiveWorkload,

@@ -109,7 +109,9 @@ function isChanged(
   );
 }
 
-/** An unchanged chart costs neither a rendering nor a request. @param former the inputs in the state */
+/**
+ * An unchanged chart costs neither a rendering nor a request. @param former the inputs in the state
+ */
 export async function inspectChart(
   newest: StoredRelease,
   former: ReleaseObjectsInputs,
@@ -209,8 +211,8 @@ async function inspectRevision(
 }
 
 /**
- * Tries a change in a dry run. Custom resources are left out, since their CRD may change in the same run. A workload only has to be
- * valid as a new one, since it can be recreated.
+ * Tries a change in a dry run. Custom resources are left out, since their CRD may change in the
+ * same run. A workload only has to be valid as a new one, since it can be recreated.
  */
 async function apiRefusal(
   api: KubernetesApi,

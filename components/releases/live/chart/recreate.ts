@@ -13,7 +13,9 @@ type Progress = Pick<Session, "signal" | "progress">;
 /** How long the controllers may take, besides the grace period of the pods. */
 const controllerSeconds = 60;
 
-/** Returns when its pods have ended, so that their volumes never have two writers. Its claims stay. */
+/**
+ * Returns when its pods have ended, so that their volumes never have two writers. Its claims stay.
+ */
 export async function deleteWorkload(
   session: Progress,
   api: KubernetesApi,
@@ -35,8 +37,9 @@ export async function deleteWorkload(
 }
 
 /**
- * A pre-upgrade hook may need the old version, so the workload returns in its new form with its former pods, which Helm then updates.
- * If these do not fit that form, or do not become ready, the hook has to do without.
+ * A pre-upgrade hook may need the old version, so the workload returns in its new form with its
+ * former pods, which Helm then updates. If these do not fit that form, or do not become ready, the
+ * hook has to do without.
  */
 export async function startFormerPods(
   session: Progress,
@@ -67,7 +70,10 @@ export async function startFormerPods(
   await pollUntil(session, seconds, async () => isComplete(await readRollout(api, awaited)));
 }
 
-/** With `whenDeleted: Delete`, a StatefulSet owns its claims. Its controller gives up only those of pods that exist. */
+/**
+ * With `whenDeleted: Delete`, a StatefulSet owns its claims. Its controller gives up only those of
+ * pods that exist.
+ */
 async function disownClaims(
   session: Progress,
   api: KubernetesApi,

@@ -7,7 +7,10 @@ import type { Released } from "../manifest";
 import { type DeclaredChart, renderNext } from "./render";
 import { isAmong, onlyGenerated, readKept, secretPath, withKept } from "./secrets";
 
-/** Before an installation on existing data, creates the chart's Secrets with their kept values. Its `lookup` finds them, and Helm adopts them. */
+/**
+ * Before an installation on existing data, creates the chart's Secrets with their kept values. Its
+ * `lookup` finds them, and Helm adopts them.
+ */
 export async function recreateSecrets(
   session: Session,
   api: KubernetesApi,

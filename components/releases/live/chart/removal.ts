@@ -1,6 +1,7 @@
 /**
- * Watches the removal of a chart, of which Helm tells no more than a timeout. The deletion of its ReleaseCheck comes before Helm's
- * step, and that of its ReleaseObjects after it, in this same process.
+ * Watches the removal of a chart, of which Helm tells no more than a timeout. The deletion of its
+ * ReleaseCheck comes before Helm's step, and that of its ReleaseObjects after it, in this same
+ * process.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { withApi } from "#components/kubernetes/live/api/https";

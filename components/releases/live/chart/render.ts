@@ -74,14 +74,23 @@ async function dryRun(
 export interface NextRevision {
   readonly objects: readonly Released[];
   readonly hooks: readonly Released[];
-  /** Why Helm would refuse it now, although it renders. An earlier step of the run may remove the cause. */
+  /**
+   * Why Helm would refuse it now, although it renders. An earlier step of the run may remove the
+   * cause.
+   */
   readonly doubt?: string;
 }
 
-/** These pass by themselves: CRDs are applied first, and the records of unfinished revisions are deleted. */
+/**
+ * These pass by themselves: CRDs are applied first, and the records of unfinished revisions are
+ * deleted.
+ */
 const passing = /no matches for kind|another operation|has no deployed releases/;
 
-/** Renders the revision that Helm is going to create, with its real secrets and with what `lookup` finds. @throws RenderError */
+/**
+ * Renders the revision that Helm is going to create, with its real secrets and with what `lookup`
+ * finds. @throws RenderError
+ */
 export async function renderNext(
   declared: DeclaredChart,
   isInstalled: boolean,

@@ -1,6 +1,7 @@
 /**
- * Restarts the workloads of a chart whose configuration has changed. Each is marked before Helm runs, so that an interrupted run
- * loses no restart. The mark is a digest of its template, since one that Helm changes gets new pods in any case.
+ * Restarts the workloads of a chart whose configuration has changed. Each is marked before Helm
+ * runs, so that an interrupted run loses no restart. The mark is a digest of its template, since
+ * one that Helm changes gets new pods in any case.
  */
 import { sha256 } from "#provider/text";
 import type { KubernetesApi } from "#components/kubernetes/live/api/api";
@@ -31,7 +32,9 @@ export async function markForRestart(api: KubernetesApi, workload: LiveWorkload)
   await patch(api, workload, annotated(templateDigest(workload)));
 }
 
-/** After a change of the Secret `RELEASE-secrets`, for which Helm makes no revision of the chart. */
+/**
+ * After a change of the Secret `RELEASE-secrets`, for which Helm makes no revision of the chart.
+ */
 export async function markUsersOfOwnSecret(
   api: KubernetesApi,
   newest: StoredRelease,

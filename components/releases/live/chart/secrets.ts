@@ -1,6 +1,7 @@
 /**
- * A database keeps the password that it was initialised with, but a chart generates a new one whenever its Secret is gone. So the
- * generated values are also kept in a file beside the release's volumes, which outlives the cluster and is part of its backups.
+ * A database keeps the password that it was initialised with, but a chart generates a new one
+ * whenever its Secret is gone. So the generated values are also kept in a file beside the release's
+ * volumes, which outlives the cluster and is part of its backups.
  */
 import { stringify } from "yaml";
 import type { KubernetesApi } from "#components/kubernetes/live/api/api";
@@ -72,7 +73,9 @@ export async function keep(
   );
 }
 
-/** Without the keys that the chart no longer generates, such as a password that `values` now sets. */
+/**
+ * Without the keys that the chart no longer generates, such as a password that `values` now sets.
+ */
 export function onlyGenerated(secrets: KeptSecrets, generated: GeneratedKeys): KeptSecrets {
   const entries = Object.entries(generated).flatMap(([name, keys]) => {
     const data = Object.entries(secrets[name] ?? {}).filter(([key]) => keys.includes(key));

@@ -1,4 +1,7 @@
-/** Where PostgreSQL's images keep their data. @see Dockerfile and docker-entrypoint.sh of docker-library/postgres */
+/**
+ * Where PostgreSQL's images keep their data.
+ * @see Dockerfile and docker-entrypoint.sh of docker-library/postgres
+ */
 import { posix } from "node:path";
 import { postgresMajor } from "#artifacts/newer";
 import { type ImageReference, parseImage } from "#inventory/image-reference";
@@ -14,7 +17,9 @@ export function majorOf(image: ImageReference | string | undefined): number | un
 const home = "/var/lib/postgresql";
 const usualVolumes = [`${home}/data`, home];
 
-/** For an image of another name, such as a mirror's, that has a volume where PostgreSQL's have one. */
+/**
+ * For an image of another name, such as a mirror's, that has a volume where PostgreSQL's have one.
+ */
 export function presumedMajor(
   image: string,
   mounts: readonly { readonly mountPath: string }[],
@@ -34,8 +39,8 @@ const defaultPgdata = (major: number) =>
   major < 18 ? volumeOf(major) : `${home}/${folderOf(major)}`;
 
 /**
- * The mount that is meant for a container's data, and their folder in it. There is no folder if the mount is at another
- * version's path, where this one does not look.
+ * The mount that is meant for a container's data, and their folder in it. There is no folder if the
+ * mount is at another version's path, where this one does not look.
  */
 export function dataMountOf<
   Mount extends { readonly mountPath: string; readonly readOnly?: boolean },

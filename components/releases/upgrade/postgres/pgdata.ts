@@ -1,4 +1,7 @@
-/** The image initialises an empty PGDATA, so a version that looks in another folder would serve an empty database. */
+/**
+ * The image initialises an empty PGDATA, so a version that looks in another folder would serve an
+ * empty database.
+ */
 import { posix } from "node:path";
 import type { Site } from "#inventory/site";
 import { accessOf } from "#provider/access";
@@ -40,7 +43,8 @@ export function planDatabases(site: Site, release: Release): DatabasePlace[] {
 
 /**
  * Why a release's databases would start empty beside their data.
- * @param installed the versions that it runs, from which an upgrade converts; undefined if it is not installed
+ * @param installed the versions that it runs, from which an upgrade converts; undefined if it is
+ * not installed
  */
 export async function emptyPgdataFaults(
   reader: Reader,

@@ -9,7 +9,9 @@ import { conversionGuide, dataMountOf, majorOf } from "./layout";
 export interface Side {
   readonly image: string;
   readonly major: number;
-  /** Of its data in the volume. Undefined if it is unknown, or if the container does not look there. */
+  /**
+   * Of its data in the volume. Undefined if it is unknown, or if the container does not look there.
+   */
   readonly folder: string | undefined;
 }
 
@@ -63,7 +65,10 @@ export const updateAdvice = (release: string, { to }: Conversion) =>
 export const unconvertedWarning = (subject: string, from: number, to: number) =>
   `${subject} goes from PostgreSQL ${from} to ${to}, which cannot open the present data, and Croft does not convert these; see ${conversionGuide}`;
 
-/** What a change of values means for a release's databases. @param canRollBack whether it is backed up before its upgrades */
+/**
+ * What a change of values means for a release's databases.
+ * @param canRollBack whether it is backed up before its upgrades
+ */
 export function planConversions(release: string, olds: Values, news: Values, canRollBack: boolean) {
   const plan = {
     conversions: [] as (Conversion & { from: Database })[],

@@ -27,9 +27,15 @@ export interface Task {
   /** The image of each. The task is done when the last has ended. */
   readonly images: Readonly<Record<string, string>>;
   readonly vars: Readonly<Record<string, string>>;
-  /** The user and group of the data, for a task that starts servers. @default absent: it runs as the container does */
+  /**
+   * The user and group of the data, for a task that starts servers.
+   * @default absent: it runs as the container does
+   */
   readonly owner?: readonly number[];
-  /** Whether it opens the database's files, so that the database's own pod must not start meanwhile. @default false */
+  /**
+   * Whether it opens the database's files, so that the database's own pod must not start meanwhile.
+   * @default false
+   */
   readonly isExclusive?: boolean;
 }
 
@@ -44,7 +50,10 @@ async function networkImage(api: KubernetesApi): Promise<string> {
   return String(container["image"]);
 }
 
-/** The servers load the database's libraries and replay its dump, and need only Unix sockets. No later container can undo this. */
+/**
+ * The servers load the database's libraries and replay its dump, and need only Unix sockets. No
+ * later container can undo this.
+ */
 const disconnection = (image: string): Values => ({
   name: "disconnect",
   image,
@@ -139,7 +148,10 @@ export async function removeConversions(api: SshApi, { release, namespace }: Nam
 export const linesOf = (word: string, output: string) =>
   rows(output).flatMap((line) => (line.startsWith(`${word} `) ? line.slice(word.length + 1) : []));
 
-/** Runs a task in a pod, and removes that. @returns the output of its last function @throws Error with the cause */
+/**
+ * Runs a task in a pod, and removes that. @returns the output of its last function @throws Error
+ * with the cause
+ */
 export async function runTask(
   cluster: SshApi,
   named: Named,

@@ -126,7 +126,10 @@ export async function requireConvertible(
   return tasks;
 }
 
-/** Leaves the release stopped, or starts its old version after a failure. @param isStopped whether its backup has stopped it */
+/**
+ * Leaves the release stopped, or starts its old version after a failure.
+ * @param isStopped whether its backup has stopped it
+ */
 export async function convertStopped(
   operation: Operation,
   cluster: SshApi,

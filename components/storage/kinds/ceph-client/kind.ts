@@ -7,7 +7,9 @@ import type { ClusterFacts } from "../../live/facts";
 import { readCluster } from "../../live/read-cluster";
 import type { CephClientInputs } from "./resource";
 
-/** The nodes' client has the name of its filesystem. Its fences are no drift, and outlast an update. */
+/**
+ * The nodes' client has the name of its filesystem. Its fences are no drift, and outlast an update.
+ */
 const canHaveFences = ({ filesystems }: ClusterFacts, client: string) =>
   filesystems.some(({ name }) => name === client);
 

@@ -25,7 +25,8 @@ interface Found {
  */
 export async function bootstrap(session: Session, inputs: CephClusterInputs): Promise<void> {
   const { members, fsid, image, monitorAddresses } = inputs;
-  // All members must answer: one that does not may run this cluster already, and there would be a second one.
+  // All members must answer: one that does not may run this cluster already, and there would be a
+  // second one.
   const found = await Promise.all(members.map((access) => surveyHost(session, access)));
   for (const { access, clusters } of found) {
     const other = clusters.find((cluster) => cluster !== fsid);
@@ -36,7 +37,8 @@ export async function bootstrap(session: Session, inputs: CephClusterInputs): Pr
       );
   }
   const unfinished = found.find(({ begun }) => begun === fsid);
-  // A second host or an OSD shows that somebody has completed it by hand. There may be data, so nothing is cleared.
+  // A second host or an OSD shows that somebody has completed it by hand. There may be data, so
+  // nothing is cleared.
   const complete = found.some(
     ({ clusters, begun, osds }) => clusters.includes(fsid) && (begun !== fsid || osds),
   );
@@ -63,9 +65,10 @@ async function surveyHost(session: Session, access: HostAccess): Promise<Found> 
 }
 
 /**
- * Options that must be set before the first daemon starts: the global ones, in the format of ceph.conf. The first manager
- * keeps running with this file, which overrides the configuration database. The defaults of pools are therefore left out, since
- * they change with `storage.replicas`.
+ * Options that must be set before the first daemon starts: the global ones, in the format of
+ * ceph.conf. The first manager keeps running with this file, which overrides the configuration
+ * database. The defaults of pools are therefore left out, since they change with
+ * `storage.replicas`.
  */
 export function renderSettings(config: Readonly<Record<string, string>>): string {
   const lines = Object.entries(config)

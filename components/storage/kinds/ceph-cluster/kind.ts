@@ -128,7 +128,8 @@ export const kind: Kind<CephClusterInputs> = {
           ? undefined
           : "waiting for the orchestrator",
       );
-    // This comes after the options, one of which keeps cephadm from replacing the tag by a digest again.
+    // This comes after the options, one of which keeps cephadm from replacing the tag by a digest
+    // again.
     const { config } = isUpgraded(facts, news.version) ? facts : await upgrade(session, news);
     const commands = imageCommands(news.image, config);
     if (commands.length > 0) await ceph(session, news.members, commands);
@@ -145,21 +146,27 @@ function bare(key: string): string {
 }
 
 /**
- * The image that cephadm deploys daemons from. It is not among the declared options, because an upgrade sets it for one
- * daemon after another, and for the whole cluster only at its end.
+ * The image that cephadm deploys daemons from. It is not among the declared options, because an
+ * upgrade sets it for one daemon after another, and for the whole cluster only at its end.
  */
 const option = "global/container_image";
 
 type Config = Readonly<Record<string, string>>;
 
-/** The cluster's image, followed by the settings that override it: "quay.io/ceph/ceph:v20.2.4, osd.1: localhost/ceph:test". */
+/**
+ * The cluster's image, followed by the settings that override it: "quay.io/ceph/ceph:v20.2.4,
+ * osd.1: localhost/ceph:test".
+ */
 function describeImage(image: string, live: Config): string {
   const { [option]: global, ...overrides } = effectiveConfig({ [option]: image }, live);
   const others = Object.entries(overrides).map(([key, own]) => `${splitOption(key).who}: ${own}`);
   return [global, ...others.sort()].join(", ");
 }
 
-/** Makes this image the only one in the configuration. No daemon restarts: cephadm reads the option when it deploys one. */
+/**
+ * Makes this image the only one in the configuration. No daemon restarts: cephadm reads the option
+ * when it deploys one.
+ */
 function imageCommands(image: string, live: Config): CephCommand[] {
   const declared = { [option]: image };
   return configCommands(effectiveConfig(declared, live), declared);
@@ -170,7 +177,8 @@ const REMOVE = script("remove_cluster");
 const EMPTY = script("empty_disk");
 
 /**
- * Destroys a cluster: all daemons on all hosts, then the disks with this cluster's label, and no others.
+ * Destroys a cluster: all daemons on all hosts, then the disks with this cluster's label, and no
+ * others.
  * @throws Error if the inventory does not allow it
  */
 async function erase(session: Session, inputs: CephClusterInputs): Promise<void> {

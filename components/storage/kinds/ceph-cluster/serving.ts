@@ -8,7 +8,10 @@ import { settled } from "../../live/settled";
 import { wake } from "../../live/wake";
 import type { CephClusterInputs } from "./resource";
 
-/** Which daemons serve a cluster whose monitors answer. Without a manager, the orchestrator accepts no commands. */
+/**
+ * Which daemons serve a cluster whose monitors answer. Without a manager, the orchestrator accepts
+ * no commands.
+ */
 export const describeServing = ({ orchestrated }: ClusterFacts) =>
   orchestrated ? settled.cluster.serving : "monitors without a manager";
 
@@ -16,8 +19,9 @@ const script = shellScripts(__dirname, "kind.sh");
 const RESCUE = script("rescue_admin");
 
 /**
- * Reads the cluster once its monitors and managers respond. If they do not, starts them on every host and waits. This run
- * may already have repaired the network between them, in which case nothing has to be started.
+ * Reads the cluster once its monitors and managers respond. If they do not, starts them on every
+ * host and waits. This run may already have repaired the network between them, in which case
+ * nothing has to be started.
  * @throws Error with what still does not answer after five minutes
  */
 export async function served(
@@ -32,7 +36,10 @@ export async function served(
   return orchestrated(session, members, 300);
 }
 
-/** Restores admin access on the first host whose monitor allows it. The other hosts' resources copy the files from there. */
+/**
+ * Restores admin access on the first host whose monitor allows it. The other hosts' resources copy
+ * the files from there.
+ */
 async function rescue(
   session: Session,
   members: readonly HostAccess[],

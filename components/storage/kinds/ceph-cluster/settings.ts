@@ -5,8 +5,8 @@ import type { CephClusterInputs } from "./resource";
 import { settled } from "../../live/settled";
 
 /**
- * Splits "osd/host:node1/osd_memory_target" into its section, with the mask, and the option's name. Names of options of
- * manager modules contain slashes themselves: "mgr/mgr/cephadm/ssh_user".
+ * Splits "osd/host:node1/osd_memory_target" into its section, with the mask, and the option's name.
+ * Names of options of manager modules contain slashes themselves: "mgr/mgr/cephadm/ssh_user".
  */
 export function splitOption(key: string): { who: string; name: string } {
   const ofModule = key.indexOf("/mgr/");
@@ -17,7 +17,10 @@ export function splitOption(key: string): { who: string; name: string } {
 /** Ceph 18 stores such an option only if it is forced to. It takes effect with the upgrade. */
 const isUnknownToCeph18 = (key: string) => key.endsWith("/stray_daemon_check_interval");
 
-/** Changes one set of options into another: sets what is new or differs, and resets what is gone to its default. */
+/**
+ * Changes one set of options into another: sets what is new or differs, and resets what is gone to
+ * its default.
+ */
 export function configCommands(
   olds: Readonly<Record<string, string>>,
   news: Readonly<Record<string, string>>,
@@ -36,8 +39,8 @@ export function configCommands(
 }
 
 /**
- * Flags of `ceph osd set`, without those that Ceph itself keeps set. Each of them, if forgotten after maintenance,
- * prevents the cluster from repairing itself, or from noticing that it should.
+ * Flags of `ceph osd set`, without those that Ceph itself keeps set. Each of them, if forgotten
+ * after maintenance, prevents the cluster from repairing itself, or from noticing that it should.
  * @see docs.ceph.com, "Health checks", OSDMAP_FLAGS
  */
 const maintenance = [
@@ -83,7 +86,10 @@ export function flagCommands(olds: readonly string[], news: readonly string[] = 
   ];
 }
 
-/** The effective options: those declared, and settings of the same options for fewer or more daemons. */
+/**
+ * The effective options: those declared, and settings of the same options for fewer or more
+ * daemons.
+ */
 export function effectiveConfig(
   declared: Readonly<Record<string, string>>,
   live: Readonly<Record<string, string>>,
@@ -106,7 +112,9 @@ export function describeOrchestrator(facts: OrchestratorFacts): string {
   ].join(", ");
 }
 
-/** A manager restarts when its list of modules changes, and takes some seconds to serve a new one. */
+/**
+ * A manager restarts when its list of modules changes, and takes some seconds to serve a new one.
+ */
 const retried = { to: "mgr", retrySeconds: 60 } as const;
 
 /** Sets the orchestrator up as `describeOrchestrator` expects it. */
@@ -128,8 +136,8 @@ const backendCommands: readonly CephCommand[] = [
 ];
 
 /**
- * The managers' own pool was created with the defaults of that time, and no other resource manages it. It has to follow
- * the defaults, since its number of copies matters when a host is to leave.
+ * The managers' own pool was created with the defaults of that time, and no other resource manages
+ * it. It has to follow the defaults, since its number of copies matters when a host is to leave.
  */
 export function managerPoolCommands(
   config: Readonly<Record<string, string>>,
@@ -149,7 +157,10 @@ export function managerPoolCommands(
   ];
 }
 
-/** "with the default copies", or the pool's actual number of copies. Before the first OSD there is no such pool. */
+/**
+ * "with the default copies", or the pool's actual number of copies. Before the first OSD there is
+ * no such pool.
+ */
 export function describeManagerPool(
   config: Readonly<Record<string, string>>,
   pools: readonly PoolFacts[],
@@ -161,8 +172,9 @@ export function describeManagerPool(
 }
 
 /**
- * Gives the orchestrator its SSH key, and retries while the manager restarts with its new module. The key is first
- * stored directly: a manager that has the right one in memory considers the command done and stores nothing.
+ * Gives the orchestrator its SSH key, and retries while the manager restarts with its new module.
+ * The key is first stored directly: a manager that has the right one in memory considers the
+ * command done and stores nothing.
  */
 export function keyCommands(
   inputs: Pick<CephClusterInputs, "sshPrivateKey" | "sshPublicKey">,

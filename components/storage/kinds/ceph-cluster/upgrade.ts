@@ -5,15 +5,17 @@ import type { Session } from "#provider/kind";
 import type { CephClusterInputs } from "./resource";
 
 /**
- * Enough to upgrade a small site's daemons one by one. After a timeout the upgrade continues, and the next run tracks it.
+ * Enough to upgrade a small site's daemons one by one. After a timeout the upgrade continues, and
+ * the next run tracks it.
  */
 const upgradeTimeoutSeconds = 4 * 3600;
 
 /**
- * Why the running daemons cannot be upgraded to the declared version, one sentence each. Most are cephadm's own preflight
- * checks.
+ * Why the running daemons cannot be upgraded to the declared version, one sentence each. Most are
+ * cephadm's own preflight checks.
  * @param running versions of the daemons; several while an upgrade is under way
- * @param managers active and standby; undefined if the cluster does not answer, or is being upgraded
+ * @param managers active and standby; undefined if the cluster does not answer, or is being
+ * upgraded
  * @param hosts those that the orchestrator has; none in the same cases
  * @see `CephadmUpgrade.upgrade_start` and `_check_target_version` in Ceph's mgr/cephadm/upgrade.py
  */
@@ -27,7 +29,8 @@ export function upgradeRefusals(
   const [oldest = version] = sorted;
   const newest = sorted.at(-1) ?? version;
   const offline = members.filter((access) => access.offline === true).map(({ host }) => host);
-  // A host leaves after the upgrade and gets no new image, so cephadm would pull whatever the registry has under the tag.
+  // A host leaves after the upgrade and gets no new image, so cephadm would pull whatever the
+  // registry has under the tag.
   const leaving = hosts.filter((name) => !members.some(({ host }) => host === name));
   if (oldest === version && newest === version) return [];
   if (compare(newest, version) > 0)
@@ -62,7 +65,10 @@ export function upgradeRefusals(
   ];
 }
 
-/** Whether all daemons run this version and no upgrade is under way. An upgrade still has steps left after its last daemon. */
+/**
+ * Whether all daemons run this version and no upgrade is under way. An upgrade still has steps left
+ * after its last daemon.
+ */
 export function isUpgraded(
   { upgrade, versions }: Pick<ClusterFacts, "upgrade" | "versions">,
   version: string,
@@ -70,7 +76,10 @@ export function isUpgraded(
   return upgrade === undefined && Object.keys(versions).every((running) => running === version);
 }
 
-/** Describes an upgrade's progress; undefined if none is under way. @throws Error if Ceph has paused it after a failure */
+/**
+ * Describes an upgrade's progress; undefined if none is under way.
+ * @throws Error if Ceph has paused it after a failure
+ */
 export function progressOf(
   { upgrade, versions }: Pick<ClusterFacts, "upgrade" | "versions">,
   version: string,
@@ -82,8 +91,8 @@ export function progressOf(
 }
 
 /**
- * Has cephadm upgrade all daemons in its own order, each only when it is safe to stop. The command does nothing if the
- * upgrade is already under way, and resumes a paused one.
+ * Has cephadm upgrade all daemons in its own order, each only when it is safe to stop. The command
+ * does nothing if the upgrade is already under way, and resumes a paused one.
  * @returns the cluster after the upgrade
  */
 export async function upgrade(
@@ -92,7 +101,8 @@ export async function upgrade(
 ): Promise<ClusterFacts> {
   const command = { prefix: "orch upgrade start", image };
   await ceph(session, members, [{ to: "mgr", command, retrySeconds: 60, timeoutSeconds: 120 }]);
-  // A pause ends the wait and is thrown afterwards, because `until` treats any error as a restarting daemon and retries.
+  // A pause ends the wait and is thrown afterwards, because `until` treats any error as a
+  // restarting daemon and retries.
   const { facts } = await until(session, members, upgradeTimeoutSeconds, (now) =>
     now.upgrade?.error ? undefined : progressOf(now, version),
   );

@@ -12,7 +12,10 @@ function variables(inputs: CephDirectoryInputs): Record<string, string> {
   return { mount: inputs.mountPoint, path: inputs.path, owner: String(inputs.owner) };
 }
 
-/** "as made", or the group or mode that locks the owner out or lets others write. @param found "OWNER GROUP MODE" */
+/**
+ * "as made", or the group or mode that locks the owner out or lets others write.
+ * @param found "OWNER GROUP MODE"
+ */
 function rightsOf(found: string, { owner }: CephDirectoryInputs): string {
   const [, group = "", mode = ""] = found.split(" ");
   const faults = [
@@ -68,7 +71,8 @@ export const kind: Kind<CephDirectoryInputs> = {
       }
       failure = `${access.host}: ${stderr.trim()}`;
     }
-    // Mounted nowhere: the mounts' own rows show that, and the filesystem's content has not changed.
+    // Mounted nowhere: the mounts' own rows show that, and the filesystem's content has not
+    // changed.
     if (/(is not mounted here|does not answer)$/.test(failure)) return { inputs: declared };
     throw new SilentError(`reading ${declared.path}: ${failure}`);
   },

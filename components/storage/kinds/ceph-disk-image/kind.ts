@@ -9,7 +9,10 @@ async function put(session: Session, inputs: CephDiskImageInputs): Promise<void>
   await onImages(session, "put", inputs);
 }
 
-/** A new pool takes a while to respond. Ignoring that here is safe: `put` waits for the pool, and never shrinks an image. */
+/**
+ * A new pool takes a while to respond. Ignoring that here is safe: `put` waits for the pool, and
+ * never shrinks an image.
+ */
 function unlessSilent(error: unknown): undefined {
   if (error instanceof SilentError) return undefined;
   throw error;
@@ -41,7 +44,8 @@ export const kind: Kind<CephDiskImageInputs> = {
   async refuse(reader, declared, live) {
     const { disk, host, hostAway, sizeGiB } = declared;
     const path = `storage.virtualDisks.${disk}`;
-    // The mount shows no difference on such a host, so the current host would keep the disk and lose its key.
+    // The mount shows no difference on such a host, so the current host would keep the disk and
+    // lose its key.
     if (hostAway && live !== undefined && live.host !== host)
       return [
         `${host} is offline or stopped, so it cannot take it over; write \`host: ${live.host}\` in ${path} until it is back`,
@@ -58,7 +62,8 @@ export const kind: Kind<CephDiskImageInputs> = {
   update: (session, _olds, news) => put(session, news),
   async delete(session, inputs) {
     const { members, disk, erase } = inputs;
-    // Checks the pool instead of the image, which may no longer open if its removal was interrupted.
+    // Checks the pool instead of the image, which may no longer open if its removal was
+    // interrupted.
     if (!(await readCluster(session, members))?.facts.pools.some(({ name }) => name === diskPool))
       return;
     if (!erase)

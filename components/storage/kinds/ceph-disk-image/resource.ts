@@ -17,7 +17,8 @@ export interface CephDiskImageInputs {
 }
 
 /**
- * The data of a virtual disk: an RBD image, which never shrinks. Delete destroys it and is refused unless `erase` is set.
+ * The data of a virtual disk: an RBD image, which never shrinks. Delete destroys it and is refused
+ * unless `erase` is set.
  */
 export class CephDiskImage extends kindResource<CephDiskImageInputs, "lockable">(
   "croft:storage:CephDiskImage",

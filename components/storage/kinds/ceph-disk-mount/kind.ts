@@ -23,8 +23,9 @@ function otherHosts({ access, others }: Inputs, olds?: Inputs): readonly HostAcc
 }
 
 /**
- * The hosts that have files of the disk, each with its kernel's Ceph client ID if it has mapped the disk. An unreachable
- * host (this run may be powering it on) is skipped: if it has the disk mapped, the lock protects the data.
+ * The hosts that have files of the disk, each with its kernel's Ceph client ID if it has mapped the
+ * disk. An unreachable host (this run may be powering it on) is skipped: if it has the disk mapped,
+ * the lock protects the data.
  */
 async function hostsWithDisk(reader: Reader, hosts: readonly HostAccess[], disk: string) {
   const probes = hosts

@@ -22,7 +22,10 @@ function renderMapping({ disk, client, key, monitors }: CephDiskMountInputs): st
   return `${monitors.map(bracketed).join(",")} ${options} ${diskPool} ${disk} -\n`;
 }
 
-/** Units stop in the reverse order, so the disk is unmounted while the mesh and this host's part of Ceph still work. */
+/**
+ * Units stop in the reverse order, so the disk is unmounted while the mesh and this host's part of
+ * Ceph still work.
+ */
 function renderUnit({ disk, mountPoint }: CephDiskMountInputs): string {
   const run = `/bin/sh /etc/croft/disks/${disk}/program`;
   return `[Unit]

@@ -22,13 +22,17 @@ export interface CephDiskMountInputs {
   readonly enabled: boolean;
   /** "as declared": the unit, its script and its settings match these inputs. */
   readonly files: string;
-  /** Declared empty; a read names hosts that were offline when they lost the disk, and still have its unit. */
+  /**
+   * Declared empty; a read names hosts that were offline when they lost the disk, and still have
+   * its unit.
+   */
   readonly formerHosts: readonly string[];
 }
 
 /**
- * A virtual disk, mapped and mounted on one host. A move is an update: as a resource of its own, the former host's mount would
- * be deleted last, and keep the lock until then. Delete kills the processes that use it, and unmounts it.
+ * A virtual disk, mapped and mounted on one host. A move is an update: as a resource of its own,
+ * the former host's mount would be deleted last, and keep the lock until then. Delete kills the
+ * processes that use it, and unmounts it.
  */
 export class CephDiskMount extends kindResource<
   CephDiskMountInputs,

@@ -15,7 +15,8 @@ export function filesystemCommands(
   facts: ClusterFacts,
 ): CephCommand[] {
   const named = facts.filesystems.find(({ name }) => name === filesystem);
-  // A renamed filesystem still has our pools, and Ceph creates no filesystem from pools in use, so it is renamed back.
+  // A renamed filesystem still has our pools, and Ceph creates no filesystem from pools in use, so
+  // it is renamed back.
   const live =
     named ?? facts.filesystems.find(({ metadataPool }) => metadataPool === metadata(filesystem));
   // A second pool under the declared name would stay empty, and the filesystem's own one unmanaged.
@@ -57,8 +58,8 @@ export function filesystemCommands(
     ...(poolOf(metadata(filesystem)) === undefined ? {} : { accept: [22] }),
   };
   if (live === undefined) return [...allPoolCommands, createFilesystem];
-  // From Ceph 19 on, only a filesystem that is down and refuses clients can be renamed. The wrong name locks our clients out
-  // anyway.
+  // From Ceph 19 on, only a filesystem that is down and refuses clients can be renamed. The wrong
+  // name locks our clients out anyway.
   const rename: CephCommand[] = [
     { to: "mon", command: { prefix: "fs fail", fs_name: live.name, ...sure } },
     setting("refuse_client_session", "true", { fs_name: live.name }),
@@ -78,7 +79,8 @@ export function filesystemCommands(
 }
 
 /**
- * Recreates a filesystem from pools that contain one: its metadata is found there and left as it is.
+ * Recreates a filesystem from pools that contain one: its metadata is found there and left as it
+ * is.
  * @see docs.ceph.com, "Advanced: Metadata repair tools", recovering from the loss of all monitors
  */
 export function recoveryCommands(filesystem: string): CephCommand[] {

@@ -5,7 +5,10 @@ import { type ChangedSetting, maintenanceBlockers } from "../../live/pools";
 export const metadata = (filesystem: string) => `cephfs.${filesystem}.meta`;
 export const data = (filesystem: string) => `cephfs.${filesystem}.data`;
 
-/** The two pools that a filesystem was created from, whatever their names; not those that somebody has added to it. */
+/**
+ * The two pools that a filesystem was created from, whatever their names; not those that somebody
+ * has added to it.
+ */
 export function ownPools(
   { metadataPool, dataPools }: FilesystemFacts,
   { pools }: Pick<ClusterFacts, "pools">,
@@ -13,7 +16,10 @@ export function ownPools(
   return pools.filter(({ name }) => name === metadataPool || name === dataPools[0]);
 }
 
-/** Renames a filesystem's pools. @returns the commands, and the pools under the names that they then have */
+/**
+ * Renames a filesystem's pools.
+ * @returns the commands, and the pools under the names that they then have
+ */
 export function renamed(
   filesystem: string,
   { metadataPool, dataPools }: FilesystemFacts,

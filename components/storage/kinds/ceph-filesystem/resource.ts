@@ -17,8 +17,9 @@ export interface CephFilesystemInputs extends KeptPools {
 type Fixed = Exclude<keyof KeptPools, "pools"> | "ranks" | "joinable";
 
 /**
- * A CephFS with one metadata and one data pool, "cephfs.NAME.meta" and "cephfs.NAME.data", named as by `ceph fs volume create`.
- * Its metadata servers are a CephService. Delete destroys the data and is refused unless `erase` is set.
+ * A CephFS with one metadata and one data pool, "cephfs.NAME.meta" and "cephfs.NAME.data", named as
+ * by `ceph fs volume create`. Its metadata servers are a CephService. Delete destroys the data and
+ * is refused unless `erase` is set.
  */
 export class CephFilesystem extends KindResource<CephFilesystemInputs> {
   static readonly type = "croft:storage:CephFilesystem";

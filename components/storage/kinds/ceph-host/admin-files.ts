@@ -27,7 +27,8 @@ export function knownOf({ facts }: ClusterView): Known {
 }
 
 /**
- * For a cluster that does not answer: the configuration that the orchestrator last distributed, from its copy on the host.
+ * For a cluster that does not answer: the configuration that the orchestrator last distributed,
+ * from its copy on the host.
  */
 export async function lastKnownOnHost(
   reader: Reader,
@@ -38,7 +39,10 @@ export async function lastKnownOnHost(
   return { text: stdout, hostAddresses: [] };
 }
 
-/** What is wrong with the configuration and the key on a host with the label "_admin", or "in place". */
+/**
+ * What is wrong with the configuration and the key on a host with the label "_admin", or "in
+ * place".
+ */
 export function describeAdminFiles(
   { labels, fsid }: CephHostInputs,
   { facts }: Answer,
@@ -59,8 +63,9 @@ export function describeAdminFiles(
 const SEND = { text: script("send_keyring") };
 
 /**
- * Copies the cluster's configuration to a host, with the admin key from a host that can query the cluster. The orchestrator
- * distributes both too, but compares them with what it remembers having sent, not with the files on the host.
+ * Copies the cluster's configuration to a host, with the admin key from a host that can query the
+ * cluster. The orchestrator distributes both too, but compares them with what it remembers having
+ * sent, not with the files on the host.
  */
 export async function copyAdminFiles(
   session: Session,
@@ -85,11 +90,17 @@ interface Configuration {
 interface Wanted {
   /** As the cluster itself or its orchestrator would write it; "" if unknown. */
   readonly text: string;
-  /** Addresses of storage hosts: files on other hosts name a monitor for some seconds after it has left. */
+  /**
+   * Addresses of storage hosts: files on other hosts name a monitor for some seconds after it has
+   * left.
+   */
   readonly hostAddresses: readonly string[];
 }
 
-/** How this file fails to lead to the cluster, or differs from the expected one; empty if the two are equivalent. */
+/**
+ * How this file fails to lead to the cluster, or differs from the expected one; empty if the two
+ * are equivalent.
+ */
 function configurationFaults(text: string, fsid: string, wanted: Wanted): string[] {
   const { fsids, monitors, options } = parse(text);
   if (fsids.length === 0 || fsids.some((other) => other !== fsid))

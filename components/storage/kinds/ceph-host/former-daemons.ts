@@ -7,8 +7,9 @@ const script = shellScripts(__dirname, "kind.sh");
 const REMOVE = script("remove_former_daemons");
 
 /**
- * Removes the daemons of a host that was taken out of the cluster while it was off. The orchestrator would count them as its
- * own, but the cluster has forgotten them, so they never run again. OSDs stay, since they may hold data.
+ * Removes the daemons of a host that was taken out of the cluster while it was off. The
+ * orchestrator would count them as its own, but the cluster has forgotten them, so they never run
+ * again. OSDs stay, since they may hold data.
  */
 export async function clearFormerDaemons(
   session: Session,

@@ -30,7 +30,9 @@ function setMemory(inputs: CephHostInputs): CephCommand {
   return { to: "mon", command: { prefix: "config set", who: who(inputs), name: option, value } };
 }
 
-/** OSDs of the host with a memory target of their own, which overrides the host's, and that target. */
+/**
+ * OSDs of the host with a memory target of their own, which overrides the host's, and that target.
+ */
 export function ownTargets(
   { osds, config }: Pick<ClusterFacts, "osds" | "config">,
   hostname: string,
@@ -72,8 +74,8 @@ const AWAIT_ADMIN_KEY = script("await_admin_key");
 const PREPARE = script("prepare_to_join");
 
 /**
- * Waits for the files that the label `_admin` distributes: without the key on a second host, losing the first would lock
- * Croft out.
+ * Waits for the files that the label `_admin` distributes: without the key on a second host, losing
+ * the first would lock Croft out.
  */
 async function awaitAdminFiles(
   session: Session,
@@ -84,8 +86,9 @@ async function awaitAdminFiles(
 }
 
 /**
- * Has the orchestrator contact a host that has a new machine. It would otherwise take the host for offline for up to ten minutes,
- * and remember the former daemons and disks. It then deploys the daemons that are missing.
+ * Has the orchestrator contact a host that has a new machine. It would otherwise take the host for
+ * offline for up to ten minutes, and remember the former daemons and disks. It then deploys the
+ * daemons that are missing.
  */
 async function rejoin(session: Session, { access, members, address }: CephHostInputs) {
   const hostname = access.host;
@@ -139,7 +142,8 @@ export const kind: Kind<CephHostInputs> = {
       const adminFiles = describeAdminFiles(declared, files, known);
       const units = describeUnits(enabled);
       if (adminFiles === settled.host.adminFiles && units === settled.host.units) throw seen;
-      // This may be why the cluster does not answer: no host has a key, knows the monitors, or started them at boot.
+      // This may be why the cluster does not answer: no host has a key, knows the monitors, or
+      // started them at boot.
       return { inputs: { ...declared, adminFiles, units } };
     }
     const host = seen?.facts.hosts.find(({ name }) => name === declared.access.host);

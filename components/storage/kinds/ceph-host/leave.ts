@@ -19,9 +19,10 @@ const script = shellScripts(__dirname, "kind.sh");
 const CLEAN = script("clean_host");
 
 /**
- * Removes a host from the cluster: its daemons move to where their services' specifications say, then the host is
- * removed and cleaned.
- * @throws Error while it has OSDs; OfflineError for an offline host, which is removed but cannot be cleaned
+ * Removes a host from the cluster: its daemons move to where their services' specifications say,
+ * then the host is removed and cleaned.
+ * @throws Error while it has OSDs; OfflineError for an offline host, which is removed but cannot be
+ * cleaned
  */
 export async function leave(
   session: Session,
@@ -47,8 +48,8 @@ export async function leave(
             hostname,
             ...(offline ? { offline, force: true } : {}),
           },
-          // Refused until the orchestrator rescans the host: until then, it may still count a daemon there, or consider a
-          // dead host alive.
+          // Refused until the orchestrator rescans the host: until then, it may still count a
+          // daemon there, or consider a dead host alive.
           retrySeconds: 300,
           timeoutSeconds: 120,
         },
@@ -91,8 +92,8 @@ async function drainHost(
 const CRASH_REPORT_MILLISECONDS = 10_000;
 
 /**
- * If a host is removed while the orchestrator is scanning its hosts, the module crashes: "Module 'cephadm' has
- * failed: 'node4'" (seen with 18.2.7). A failover to the next manager restarts it.
+ * If a host is removed while the orchestrator is scanning its hosts, the module crashes: "Module
+ * 'cephadm' has failed: 'node4'" (seen with 18.2.7). A failover to the next manager restarts it.
  */
 async function failOverIfCrashed(
   session: Session,
@@ -111,7 +112,10 @@ async function failOverIfCrashed(
   );
 }
 
-/** Whether the orchestrator has crashed because of this host, and of nothing else: a failover would hide other faults. */
+/**
+ * Whether the orchestrator has crashed because of this host, and of nothing else: a failover would
+ * hide other faults.
+ */
 export function orchestratorCrashed({ health }: ClusterFacts, hostname: string): boolean {
   const message = health.checks["MGR_MODULE_ERROR"] ?? "";
   return message.includes("'cephadm' has failed") && message.endsWith(`'${hostname}'`);
@@ -121,7 +125,9 @@ function osdsOn(hostname: string, { osds }: ClusterFacts): OsdFacts[] {
   return osds.filter(({ machine }) => machine === hostname);
 }
 
-/** Why a host that was removed while it was declared offline cannot be purged; undefined if it can. */
+/**
+ * Why a host that was removed while it was declared offline cannot be purged; undefined if it can.
+ */
 export function purgeRefusal(facts: ClusterFacts, hostname: string): string | undefined {
   const osds = osdsOn(hostname, facts);
   const running = osds.find(({ up }) => up);
@@ -135,7 +141,8 @@ export function purgeRefusal(facts: ClusterFacts, hostname: string): string | un
 
 /**
  * Takes the OSDs of a host that is off and will not return out of the cluster.
- * @throws Error if the host is running, its data has nowhere to go, or the copies are not complete within four hours
+ * @throws Error if the host is running, its data has nowhere to go, or the copies are not complete
+ * within four hours
  */
 export async function purgeOfflineOsds(
   session: Session,

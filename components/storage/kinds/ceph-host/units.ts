@@ -25,8 +25,9 @@ export function enabling(fsid: string): Script {
 }
 
 /**
- * Enables all of Ceph's units, but starts none: other resources show whether they run. If files are missing,
- * the orchestrator recreates them by redeploying the daemon, which interrupts it for a moment and keeps its data.
+ * Enables all of Ceph's units, but starts none: other resources show whether they run. If files are
+ * missing, the orchestrator recreates them by redeploying the daemon, which interrupts it for a
+ * moment and keeps its data.
  */
 export async function enableUnits(session: Session, host: HostUnits): Promise<void> {
   const { access, fsid } = host;
@@ -40,8 +41,8 @@ export async function enableUnits(session: Session, host: HostUnits): Promise<vo
 type HostUnits = Pick<CephHostInputs, "access" | "members" | "fsid">;
 
 /**
- * Picks one daemon that can be redeployed, which a purged OSD cannot. If none can, the units come with the next daemon that
- * is deployed.
+ * Picks one daemon that can be redeployed, which a purged OSD cannot. If none can, the units come
+ * with the next daemon that is deployed.
  */
 async function oneOf(session: Session, { members }: HostUnits, daemons: readonly string[]) {
   const { facts } = await answering(session, members);
@@ -71,8 +72,8 @@ async function redeploy(session: Session, { access, members, fsid }: HostUnits, 
 }
 
 /**
- * The orchestrator ignores the daemons of a service that somebody has set to unmanaged, and the resource that would undo
- * that comes after all hosts. Croft's OSDs belong to no service.
+ * The orchestrator ignores the daemons of a service that somebody has set to unmanaged, and the
+ * resource that would undo that comes after all hosts. Croft's OSDs belong to no service.
  */
 function managing(daemon: string): CephCommand[] {
   const service = /^(?:mon|mgr|(?:mds|rgw)(?:\..+)?(?=\.[^.]+\.[^.]+$))/.exec(daemon)?.[0];
@@ -81,7 +82,9 @@ function managing(daemon: string): CephCommand[] {
     : [{ to: "mgr", command: { prefix: "orch set-managed", service_name: service } }];
 }
 
-/** Whether the cluster sees this OSD or monitor as up; true for other daemons, which have standbys. */
+/**
+ * Whether the cluster sees this OSD or monitor as up; true for other daemons, which have standbys.
+ */
 function serves(daemon: string, { osds, quorum }: ClusterFacts): boolean {
   const name = daemon.slice("osd.".length);
   if (daemon.startsWith("osd.")) return osds.some(({ id, up }) => String(id) === name && up);

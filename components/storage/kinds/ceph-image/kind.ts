@@ -15,7 +15,10 @@ const READ = script("read_image");
 
 const READ_CPU = { text: script("read_cpu_flags") };
 
-/** What x86-64-v2 adds, as /proc/cpuinfo names it. Without these, glibc ends each process of upstream's image at its start. */
+/**
+ * What x86-64-v2 adds, as /proc/cpuinfo names it. Without these, glibc ends each process of
+ * upstream's image at its start.
+ */
 const X86_64_V2 = ["cx16", "popcnt", "sse4_1", "sse4_2", "ssse3"];
 
 function pull(session: Session, { access, reference, digest }: CephImageInputs): Promise<unknown> {
@@ -39,7 +42,8 @@ export const kind: Kind<CephImageInputs> = {
       text: READ,
       vars: { reference },
     });
-    // 1 is "no such image". Any other code means that podman failed, which must not be mistaken for a missing image.
+    // 1 is "no such image". Any other code means that podman failed, which must not be mistaken for
+    // a missing image.
     if (code > 1)
       throw new SilentError(
         `looking for ${reference} on ${access.host}: ${stderr.trim() || "podman did not answer in time"}`,

@@ -8,13 +8,17 @@ export interface CephImageInputs {
   readonly reference: string;
   /** Hex SHA-256 of its manifest, by which it is pulled. */
   readonly digest: string;
-  /** The user that its daemons run as. Declared "known to the host"; a read may return "no user 167", or "no group 167". */
+  /**
+   * The user that its daemons run as. Declared "known to the host"; a read may return "no user
+   * 167", or "no group 167".
+   */
   readonly user: string;
 }
 
 /**
- * The container image of Ceph's daemons, pulled in advance on all hosts at once, so that no monitor or manager waits
- * for half a gigabyte. Delete keeps it while containers use it, and keeps the user, who may still own files.
+ * The container image of Ceph's daemons, pulled in advance on all hosts at once, so that no monitor
+ * or manager waits for half a gigabyte. Delete keeps it while containers use it, and keeps the
+ * user, who may still own files.
  */
 export class CephImage extends kindResource<CephImageInputs, "user">(
   "croft:storage:CephImage",

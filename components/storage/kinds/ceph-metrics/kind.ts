@@ -16,8 +16,9 @@ function options(served: string): Readonly<Record<string, string>> {
 }
 
 /**
- * Managers restart when their list of modules changes. Waits until one has restarted and exposes metrics at `served`, and
- * then for the others, which the next preview would otherwise report as missing.
+ * Managers restart when their list of modules changes. Waits until one has restarted and exposes
+ * metrics at `served`, and then for the others, which the next preview would otherwise report as
+ * missing.
  */
 async function awaitManagers(
   session: Session,
@@ -36,7 +37,8 @@ async function awaitManagers(
   await wait(300, ({ metrics }) => metrics === served);
   const restarted = ({ managerStarts: now }: ClusterFacts) =>
     now.length >= before.length && !now.some((start) => before.includes(start));
-  // After an interrupted run, the list of modules may already be right, and then no manager restarts.
+  // After an interrupted run, the list of modules may already be right, and then no manager
+  // restarts.
   await wait(120, restarted).catch(() => session.signal.throwIfAborted());
 }
 
@@ -45,7 +47,8 @@ async function serve(session: Session, inputs: CephMetricsInputs): Promise<void>
   const { facts } = await orchestrated(session, members);
   if (facts.metrics === served) return;
   if (facts.metrics !== "nowhere") {
-    // An active manager follows its options. A standby keeps listening on the old address until it restarts.
+    // An active manager follows its options. A standby keeps listening on the old address until it
+    // restarts.
     await ceph(session, members, [ofModule("disable")]);
     await awaitManagers(session, inputs, "nowhere", facts);
   }

@@ -50,7 +50,10 @@ function wrongFor(
     .map(([path]) => path);
 }
 
-/** "as declared"; "made for the driver kernel", if the host should use the other one; or the names of edited files. */
+/**
+ * "as declared"; "made for the driver kernel", if the host should use the other one; or the names
+ * of edited files.
+ */
 export function describeFiles(inputs: CephMountInputs, facts: Answer["facts"]): string {
   const [own, other] =
     facts["driver"] === "kernel" ? (["kernel", "fuse"] as const) : (["fuse", "kernel"] as const);
@@ -62,7 +65,9 @@ export function describeFiles(inputs: CephMountInputs, facts: Answer["facts"]): 
     : `edited: ${wrong.join(", ")}`;
 }
 
-/** Pods that hold a mount which is gone. Not reported while the host's own mount does not answer. */
+/**
+ * Pods that hold a mount which is gone. Not reported while the host's own mount does not answer.
+ */
 export function describePods(facts: Answer["facts"]): string {
   const lost = [...new Set(rows(facts["lost"]))].sort();
   return facts["mounted"] !== "yes" || lost.length === 0
@@ -85,7 +90,10 @@ function describeWatchdog(
     : (facts["watchdog"] ?? "");
 }
 
-/** Kills the applications' containers, and ends a mount that may hang. The next run of Pulumi mounts again. */
+/**
+ * Kills the applications' containers, and ends a mount that may hang. The next run of Pulumi mounts
+ * again.
+ */
 export async function abandonMount(session: Session, place: MountPlace): Promise<void> {
   await session.run(place.access, { text: PREPARE_REJOIN, vars: names(place) });
 }
@@ -93,7 +101,10 @@ export async function abandonMount(session: Session, place: MountPlace): Promise
 /** Inputs that a running mount cannot change. It learns of new monitors by itself. */
 const mountedWith: readonly (keyof CephMountInputs)[] = ["fsid", "client", "key"];
 
-/** Mounts, after lifting the host's fence if it has one. A new host may find that of an earlier one at its address. */
+/**
+ * Mounts, after lifting the host's fence if it has one. A new host may find that of an earlier one
+ * at its address.
+ */
 async function put(
   session: Session,
   inputs: CephMountInputs,
@@ -105,7 +116,8 @@ async function put(
   const { facts } = await answering(session, fencing.members);
   const blocked = isBlocked(facts.clients[`client.${client}`]?.caps, fencing.address);
   if (blocked) {
-    // The fence may be unfinished. The kubelet must find the old pods deleted, or it would start them without the mount.
+    // The fence may be unfinished. The kubelet must find the old pods deleted, or it would start
+    // them without the mount.
     await changeFence(session, fencing, "hold", access.host);
     await abandonMount(session, inputs);
     await changeFence(session, fencing, "unblock", access.host);

@@ -20,9 +20,9 @@ export function renderFiles(inputs: CephMountInputs): Readonly<Record<string, st
 }
 
 /**
- * One line that passes the key to the kernel's driver without showing it on a command line, and without mount's own helper,
- * whose package has a hundred dependencies. That helper also translates `fs=`, which the driver itself calls
- * `mds_namespace=`.
+ * One line that passes the key to the kernel's driver without showing it on a command line, and
+ * without mount's own helper, whose package has a hundred dependencies. That helper also translates
+ * `fs=`, which the driver itself calls `mds_namespace=`.
  * @see `ceph_mount_parameters` in Linux' fs/ceph/super.c, and fstab(5)
  */
 function renderTable({ filesystem, client, key, monitors, mountPoint }: CephMountInputs): string {
@@ -31,8 +31,8 @@ function renderTable({ filesystem, client, key, monitors, mountPoint }: CephMoun
 }
 
 /**
- * The unit for one driver. Both are only ordered after the mesh and the host's own Ceph daemons and do not require
- * them: the monitors may run elsewhere, and start in their own time.
+ * The unit for one driver. Both are only ordered after the mesh and the host's own Ceph daemons and
+ * do not require them: the monitors may run elsewhere, and start in their own time.
  */
 export function renderUnit(driver: "kernel" | "fuse", inputs: CephMountInputs): string {
   const { filesystem, client, mountPoint } = inputs;

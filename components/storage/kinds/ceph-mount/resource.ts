@@ -17,15 +17,24 @@ export interface CephMountInputs {
   readonly mountPoint: string;
   /** True: mounted, answering, and writable. */
   readonly mounted: boolean;
-  /** "on this mount"; a read names pods that still hold a former one, whose containers an update restarts. */
+  /**
+   * "on this mount"; a read names pods that still hold a former one, whose containers an update
+   * restarts.
+   */
   readonly pods: string;
   /** True: mounted at every boot. */
   readonly enabled: boolean;
-  /** "as declared": the unit, keyring and configuration on the host match these inputs, and the mount point is immutable. */
+  /**
+   * "as declared": the unit, keyring and configuration on the host match these inputs, and the
+   * mount point is immutable.
+   */
   readonly files: string;
   /** "as declared": the watchdog's files match, and it is enabled and running. */
   readonly watchdog: string;
-  /** "none"; a read has the stage of the node's fence. An update stops the old containers, and then lifts it. */
+  /**
+   * "none"; a read has the stage of the node's fence. An update stops the old containers, and then
+   * lifts it.
+   */
   readonly fence: string;
   /** @default absent: nobody can fence this host */
   readonly fencing?: FenceAccess;
@@ -34,9 +43,10 @@ export interface CephMountInputs {
 }
 
 /**
- * CephFS mounted on one host by its own systemd unit. A host that has an OSD or no kernel driver uses ceph-fuse, which is
- * restarted if it fails; others use the kernel driver. A change of driver takes effect at the next boot. A watchdog repairs
- * dead mounts. Delete unmounts it and removes the units.
+ * CephFS mounted on one host by its own systemd unit. A host that has an OSD or no kernel driver
+ * uses ceph-fuse, which is restarted if it fails; others use the kernel driver. A change of driver
+ * takes effect at the next boot. A watchdog repairs dead mounts. Delete unmounts it and removes the
+ * units.
  */
 export class CephMount extends kindResource<CephMountInputs, keyof typeof settled.mount>(
   "croft:storage:CephMount",

@@ -14,8 +14,8 @@ export interface CephObjectStoreInputs extends KeptPools {
 type Fixed = Exclude<keyof KeptPools, "pools">;
 
 /**
- * The pools of the object storage, with all buckets and users. Its gateways are a CephService. Delete destroys the data and is
- * refused unless `erase` is set.
+ * The pools of the object storage, with all buckets and users. Its gateways are a CephService.
+ * Delete destroys the data and is refused unless `erase` is set.
  */
 export class CephObjectStore extends KindResource<CephObjectStoreInputs> {
   static readonly type = "croft:storage:CephObjectStore";

@@ -14,7 +14,10 @@ const scriptOf = (task: "read" | "put" | "remove") => `export user; python3 -c $
 
 const unlimited = { enabled: false, max_size: -1, max_objects: -1 };
 
-/** A user's properties as `radosgw-admin user create` sets them. The other properties do not affect its permissions. */
+/**
+ * A user's properties as `radosgw-admin user create` sets them. The other properties do not affect
+ * its permissions.
+ */
 const defaults = {
   suspended: 0,
   max_buckets: 1000,
@@ -77,7 +80,10 @@ async function run(
 
 const noGateway = "no gateway to the object storage runs, so its users are unknown";
 
-/** The user as a gateway knows it, null if it does not exist; or why the gateway could not be queried. */
+/**
+ * The user as a gateway knows it, null if it does not exist; or why the gateway could not be
+ * queried.
+ */
 type QueryResult = { readonly found: Found | null } | { readonly failure: Error };
 
 async function queryGateway(reader: Reader, via: HostAccess, user: string): Promise<QueryResult> {

@@ -10,12 +10,13 @@ import type { CephOsdInputs } from "./resource";
 /**
  * Makes a device an OSD that belongs to no service.
  *
- * Unless the command names a service that exists, Ceph 20 stores one for the device. That would race the command with an OSD
- * on LVM, and later take any empty disk that gets the device's name. So an unmanaged service exists meanwhile. It cannot stay:
- * the orchestrator neither redeploys the daemons of such a service nor updates their list of monitors.
+ * Unless the command names a service that exists, Ceph 20 stores one for the device. That would
+ * race the command with an OSD on LVM, and later take any empty disk that gets the device's name.
+ * So an unmanaged service exists meanwhile. It cannot stay: the orchestrator neither redeploys the
+ * daemons of such a service nor updates their list of monitors.
  *
- * @param device its current name and not the stable path: the orchestrator splits its argument at every colon. The daemon
- * finds its disk again by the label on it.
+ * @param device its current name and not the stable path: the orchestrator splits its argument at
+ * every colon. The daemon finds its disk again by the label on it.
  * @see `create_osds` in Ceph's mgr/cephadm/module.py
  */
 export function addCommands(
@@ -32,8 +33,8 @@ export function addCommands(
     },
     // Refused until the orchestrator has scanned the disks of a new host.
     retrySeconds: 120,
-    // It reports success but does nothing if it has not scanned the host's daemons yet (no output), or the disk
-    // since its manager was replaced ("Created no osd(s)").
+    // It reports success but does nothing if it has not scanned the host's daemons yet (no output),
+    // or the disk since its manager was replaced ("Created no osd(s)").
     doneText: "Created osd(s)",
     timeoutSeconds: 240,
   });
@@ -52,8 +53,8 @@ export function addCommands(
   const named = add(",service_id=croft");
   return [
     { ...retried, command: { prefix: "orch apply" }, input },
-    // The orchestrator would judge the disk by a list that may be half an hour old. Croft has just read the disk, and
-    // ceph-volume does so again.
+    // The orchestrator would judge the disk by a list that may be half an hour old. Croft has just
+    // read the disk, and ceph-volume does so again.
     { ...named, command: { ...named.command, skip_validation: true } },
     { ...retried, command: { prefix: "orch rm", service_name: "osd.croft", force: true } },
   ];
@@ -64,9 +65,10 @@ const LEFTOVERS = script("read_leftovers");
 const REMOVE = script("remove_leftovers");
 
 /**
- * Removes the daemon of this disk's former OSD, if that was removed only from the cluster (`ceph osd purge`, or its host
- * was dead). The next OSD gets the same number, and the orchestrator would leave it to the old daemon, whose key is no
- * longer valid. Must run before the next OSD exists, whose key would be removed with the daemon.
+ * Removes the daemon of this disk's former OSD, if that was removed only from the cluster
+ * (`ceph osd purge`, or its host was dead). The next OSD gets the same number, and the orchestrator
+ * would leave it to the old daemon, whose key is no longer valid. Must run before the next OSD
+ * exists, whose key would be removed with the daemon.
  */
 export async function clearLeftovers(
   session: Session,

@@ -20,7 +20,10 @@ const script = shellScripts(__dirname, "kind.sh");
 const START = script("start_osd");
 export const CLEAR_LABELS = script("clear_label_copies");
 
-/** Starts the OSD's daemon. If the host has lost it, the orchestrator recreates it from the disk's label. */
+/**
+ * Starts the OSD's daemon. If the host has lost it, the orchestrator recreates it from the disk's
+ * label.
+ */
 async function start(
   session: Session,
   { access, members, fsid }: CephOsdInputs,
@@ -48,7 +51,10 @@ function daemonOf(access: HostAccess, osd: OsdFacts | undefined): Needed[] {
   return osd === undefined ? [] : [{ on: [access], daemons: `osd.${osd.id}` }];
 }
 
-/** Moves an OSD back under its own host in the CRUSH map, and that host back under the root if it was moved too. */
+/**
+ * Moves an OSD back under its own host in the CRUSH map, and that host back under the root if it
+ * was moved too.
+ */
 export function moveCommands(
   { id, size }: Pick<OsdFacts, "id" | "size">,
   host: string,
@@ -204,7 +210,8 @@ export const kind: Kind<CephOsdInputs> = {
   },
 
   async delete(session, inputs) {
-    // Not drained here: the host may return. If it has left the inventory, its CephHost removes its OSDs.
+    // Not drained here: the host may return. If it has left the inventory, its CephHost removes its
+    // OSDs.
     if (inputs.access.offline === true) throw new OfflineError([inputs.access.host]);
     const { members } = inputs;
     const seen = await readCluster(session, members);
@@ -214,7 +221,8 @@ export const kind: Kind<CephOsdInputs> = {
     if (osd === undefined) return;
     const zap = inputs.erase && failure(disk, inputs.disk) === undefined;
     const work = () => leave(session, members, osd.id, zap);
-    // Removing a down OSD loses no available copies, so it need not wait: the removal is what makes Ceph replace them.
+    // Removing a down OSD loses no available copies, so it need not wait: the removal is what makes
+    // Ceph replace them.
     await (osd.up ? oneAtATime(session, members, work) : work());
   },
 };

@@ -9,7 +9,8 @@ import { untilCopied } from "../../live/space";
 import type { CephOsdInputs } from "./resource";
 
 /**
- * What is on the disk. One that has failed or is gone still counts as the OSD that an earlier read found on it.
+ * What is on the disk. One that has failed or is gone still counts as the OSD that an earlier read
+ * found on it.
  * @throws Error if the probe fails
  */
 export async function readDisk(reader: Reader, inputs: CephOsdInputs): Promise<DiskFacts> {
@@ -18,13 +19,19 @@ export async function readDisk(reader: Reader, inputs: CephOsdInputs): Promise<D
   return failure(found, disk) !== undefined && uuid ? { ...found, osd: uuid } : found;
 }
 
-/** The OSD that is on the disk. One that has stayed in a replaced machine is left to `croft host replace`, which purges it. */
+/**
+ * The OSD that is on the disk. One that has stayed in a replaced machine is left to
+ * `croft host replace`, which purges it.
+ */
 export function osdOf(facts: ClusterFacts, disk: DiskFacts): OsdFacts | undefined {
   const osd = disk.osd === undefined ? undefined : facts.osds.find(({ uuid }) => uuid === disk.osd);
   return osd && isReplaced(osd) && disk.holds !== "bluestore" ? undefined : osd;
 }
 
-/** Why a disk with the label of a removed OSD cannot be one again: its number and data are gone. Undefined if it may. */
+/**
+ * Why a disk with the label of a removed OSD cannot be one again: its number and data are gone.
+ * Undefined if it may.
+ */
 export function removedRefusal(
   facts: ClusterFacts | undefined,
   disk: DiskFacts,
@@ -56,11 +63,13 @@ export async function leave(
   if (refusal !== undefined) throw new Error(refusal);
   session.progress(`draining osd.${id}`);
   const ids = [String(id)];
-  // One that is down looks drained to the orchestrator, which then waits until somebody has marked it out.
+  // One that is down looks drained to the orchestrator, which then waits until somebody has marked
+  // it out.
   const out: CephCommand = { to: "mon", command: { prefix: "osd out", ids } };
   await ceph(session, members, [
     ...(osd.up ? [] : [out]),
-    // The orchestrator drains it, waits until it is safe to destroy, and only then stops and purges it.
+    // The orchestrator drains it, waits until it is safe to destroy, and only then stops and purges
+    // it.
     { to: "mgr", command: { prefix: "orch osd rm", osd_id: ids, zap } },
   ]);
   await untilCopied(session, members, 4 * 3600, ({ osds, health }) =>

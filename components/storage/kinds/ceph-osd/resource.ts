@@ -20,17 +20,24 @@ export interface CephOsdInputs {
   readonly reweight: number;
   /** "size": its weight in the CRUSH map is the disk's size in TiB, by Ceph's own convention. */
   readonly weight: string;
-  /** Its place in the CRUSH map, by which Ceph spreads copies over hosts: "root=default host=node1", its own host. */
+  /**
+   * Its place in the CRUSH map, by which Ceph spreads copies over hosts: "root=default host=node1",
+   * its own host.
+   */
   readonly location: string;
-  /** Declared "as made"; a read reports if the monitors do not know its key, or give it other capabilities. */
+  /**
+   * Declared "as made"; a read reports if the monitors do not know its key, or give it other
+   * capabilities.
+   */
   readonly key: string;
   /** True: the inventory allows delete to empty the disk as well. */
   readonly erase: boolean;
 }
 
 /**
- * One disk that holds data of the cluster. A disk that is not empty is refused. The OSD is created once and then unmanaged,
- * so that a zapped disk does not become an OSD again by itself. Delete drains it first, which needs space on others.
+ * One disk that holds data of the cluster. A disk that is not empty is refused. The OSD is created
+ * once and then unmanaged, so that a zapped disk does not become an OSD again by itself. Delete
+ * drains it first, which needs space on others.
  */
 export class CephOsd extends KindResource<CephOsdInputs> {
   static readonly type = "croft:storage:CephOsd";

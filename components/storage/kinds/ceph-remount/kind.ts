@@ -87,8 +87,9 @@ async function outdatedMounts(reader: Reader, inputs: CephRemountInputs): Promis
 }
 
 /**
- * A drain moves databases to hosts that still have their old mount. Those must drop their stale pages first, which they do once
- * CephCluster's option has reached them. Cordoning them instead would leave the first host's pods with no place to go.
+ * A drain moves databases to hosts that still have their old mount. Those must drop their stale
+ * pages first, which they do once CephCluster's option has reached them. Cordoning them instead
+ * would leave the first host's pods with no place to go.
  */
 async function awaitOption(session: Session, access: HostAccess, unit: string) {
   try {

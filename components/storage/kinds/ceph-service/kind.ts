@@ -15,7 +15,10 @@ import {
 import type { CephServiceInputs } from "./resource";
 import { dead, listed, removal, restart } from "./restart";
 
-/** Hosts that run it. An offline one counts as declared, since its daemon will start together with the host. */
+/**
+ * Hosts that run it. An offline one counts as declared, since its daemon will start together with
+ * the host.
+ */
 function runningOn(facts: ClusterFacts, { members, service, hosts }: CephServiceInputs): string[] {
   const offline = members.filter((access) => access.offline === true).map(({ host }) => host);
   const assumed = hosts.filter((host) => offline.includes(host));
@@ -37,7 +40,10 @@ function missingDaemons(facts: ClusterFacts, inputs: CephServiceInputs): Needed[
     .map((access) => ({ on: [access], daemons: `${service}.*` }));
 }
 
-/** Describes the hosts that a service has yet to start on or to leave; undefined if it runs exactly where it should. */
+/**
+ * Describes the hosts that a service has yet to start on or to leave; undefined if it runs exactly
+ * where it should.
+ */
 function pendingPlacement(facts: ClusterFacts, inputs: CephServiceInputs): string | undefined {
   const { service, hosts } = inputs;
   const running = runningOn(facts, inputs);
@@ -48,8 +54,9 @@ function pendingPlacement(facts: ClusterFacts, inputs: CephServiceInputs): strin
 }
 
 /**
- * The host whose monitor the orchestrator never removes by itself: of two monitors, neither may stop, since one of two is no
- * quorum. A forced removal takes it out of the monitor map first, which leaves a quorum of one.
+ * The host whose monitor the orchestrator never removes by itself: of two monitors, neither may
+ * stop, since one of two is no quorum. A forced removal takes it out of the monitor map first,
+ * which leaves a quorum of one.
  */
 export function lastToLeave(
   { quorum }: Pick<ClusterFacts, "quorum">,
@@ -62,12 +69,15 @@ export function lastToLeave(
 }
 
 /**
- * cephadm deploys the daemons of all services one after another, so on slow hosts the last one waits minutes for its turn.
- * A daemon that systemd has given up on ends the wait at once.
+ * cephadm deploys the daemons of all services one after another, so on slow hosts the last one
+ * waits minutes for its turn. A daemon that systemd has given up on ends the wait at once.
  */
 const placementTimeoutSeconds = 900;
 
-/** Waits until exactly the declared hosts run it, so that what depends on the service finds it complete. */
+/**
+ * Waits until exactly the declared hosts run it, so that what depends on the service finds it
+ * complete.
+ */
 async function awaitPlacement(session: Session, inputs: CephServiceInputs): Promise<void> {
   const { members } = inputs;
   const { facts } = await until(

@@ -16,8 +16,9 @@ import type { Members } from "../../live/read-cluster";
 const timeoutSeconds = 600;
 
 /**
- * The ids of the OSDs whose restarts a change of the monitors waits for. Read them before the change, since cephadm may stop the
- * first one at once. An OSD that is down already may be on a dead host, or be repaired only by a later step.
+ * The ids of the OSDs whose restarts a change of the monitors waits for. Read them before the
+ * change, since cephadm may stop the first one at once. An OSD that is down already may be on a
+ * dead host, or be repaired only by a later step.
  */
 export async function runningOsds(session: Session, members: Members): Promise<number[]> {
   const { facts } = await answering(session, members);
@@ -25,8 +26,9 @@ export async function runningOsds(session: Session, members: Members): Promise<n
 }
 
 /**
- * After a change of the monitor map, cephadm reconfigures all daemons in the background, and 20.2.4 restarts each OSD for it.
- * This waits for those restarts, which would otherwise hit later steps, or the next preview.
+ * After a change of the monitor map, cephadm reconfigures all daemons in the background, and 20.2.4
+ * restarts each OSD for it. This waits for those restarts, which would otherwise hit later steps,
+ * or the next preview.
  * @see `_check_daemons` in Ceph's mgr/cephadm/serve.py
  */
 export async function awaitReconfiguredOsds(
@@ -46,7 +48,8 @@ export async function awaitReconfiguredOsds(
   if (pending(facts) === undefined) return;
   // This wakes cephadm, which may otherwise sleep for minutes.
   await ceph(session, members, [refreshDaemons]);
-  // A timeout is no failure of the monitors: cephadm skips unmanaged services, and the OSDs have resources of their own.
+  // A timeout is no failure of the monitors: cephadm skips unmanaged services, and the OSDs have
+  // resources of their own.
   await until(session, members, timeoutSeconds, pending).catch(() =>
     session.signal.throwIfAborted(),
   );
@@ -58,7 +61,8 @@ type Election = ClusterFacts["election"];
 const retried = { to: "mon", retrySeconds: 60 } as const;
 
 /**
- * Sets the list of monitors that may not become leader. The classic election strategy refuses any change to that list.
+ * Sets the list of monitors that may not become leader. The classic election strategy refuses any
+ * change to that list.
  * @see docs.ceph.com, "Configuring Monitor Election Strategies"
  */
 export function electionCommands(
@@ -82,8 +86,9 @@ export const neverLeading = ({ classic, disallowed }: Election) => (classic ? []
 
 /**
  * Hosts that run a daemon of the service, according to the monitors, sorted. MDS daemons are named
- * "<filesystem>.<host>.<six letters>", gateways likewise, and managers "<host>.<six letters>". A daemon that could not restart is shown in
- * full: "node1 (mgr.node1.abcdef: unknown to the monitors)".
+ * "<filesystem>.<host>.<six letters>", gateways likewise, and managers "<host>.<six letters>". A
+ * daemon that could not restart is shown in full: "node1 (mgr.node1.abcdef: unknown to the
+ * monitors)".
  */
 export function hostsRunning(facts: ClusterFacts, service: string): string[] {
   const [type = "", filesystem] = service.split(".");
@@ -105,8 +110,8 @@ export function hostsRunning(facts: ClusterFacts, service: string): string[] {
 }
 
 /**
- * The text that a preview shows for a live specification: the declared text itself if both mean the same, since Ceph's
- * own order of keys and quotes is no difference.
+ * The text that a preview shows for a live specification: the declared text itself if both mean the
+ * same, since Ceph's own order of keys and quotes is no difference.
  */
 export function liveSpecification(declared: string, live: unknown): string {
   if (isDeepStrictEqual(canonical(parse(declared)), canonical(withoutDefaults(live))))

@@ -14,8 +14,8 @@ export interface CephServiceInputs {
 }
 
 /**
- * One service of Ceph's orchestrator: where its daemons run. Read takes the specification from the orchestrator, and
- * the running daemons from the monitors, which know them without delay. Delete leaves monitors and managers to the
- * deletion of the cluster, and removes other services.
+ * One service of Ceph's orchestrator: where its daemons run. Read takes the specification from the
+ * orchestrator, and the running daemons from the monitors, which know them without delay. Delete
+ * leaves monitors and managers to the deletion of the cluster, and removes other services.
  */
 export class CephService extends kindResource<CephServiceInputs>("croft:storage:CephService") {}

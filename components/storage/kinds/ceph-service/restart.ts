@@ -9,7 +9,9 @@ import { hasDamagedStore } from "../../live/stopped-daemons";
 import { wake } from "../../live/wake";
 import type { CephServiceInputs } from "./resource";
 
-/** `force` skips the check whether the daemon may stop, but not the check that a majority remains. */
+/**
+ * `force` skips the check whether the daemon may stop, but not the check that a majority remains.
+ */
 export function removal(host: string): CephCommand {
   const command = { prefix: "orch daemon rm", names: [`mon.${host}`], force: true };
   return { to: "mgr", command, timeoutSeconds: 120 };
@@ -24,8 +26,8 @@ export function listed({ configuration, hosts }: Listing): string[] {
 }
 
 /**
- * Hosts whose monitor was removed from the monitor map. It exits whenever it is started, but the orchestrator still
- * counts it as present.
+ * Hosts whose monitor was removed from the monitor map. It exits whenever it is started, but the
+ * orchestrator still counts it as present.
  */
 export function forgotten(facts: Listing, missing: readonly string[]): string[] {
   const known = listed(facts);
@@ -36,9 +38,9 @@ export function forgotten(facts: Listing, missing: readonly string[]): string[] 
 }
 
 /**
- * Hosts whose monitor is to leave and does not run. The orchestrator removes nothing from a host that is off, and a
- * monitor counts towards the majority for as long as it is in the monitor map, so removing the next one could break the
- * quorum.
+ * Hosts whose monitor is to leave and does not run. The orchestrator removes nothing from a host
+ * that is off, and a monitor counts towards the majority for as long as it is in the monitor map,
+ * so removing the next one could break the quorum.
  */
 export function dead(
   facts: Listing & Pick<ClusterFacts, "quorum">,
@@ -66,10 +68,11 @@ async function registerKeys(
 }
 
 /**
- * Starts the service's daemons on hosts where they are missing. The orchestrator never restarts a stopped daemon, and
- * cannot start one that is masked or unknown to the monitors. It does recreate a daemon that is entirely gone from a host,
- * once it has noticed. So a monitor that can never run again is removed: cephadm keeps its data in the cluster's folder
- * `removed`, and its replacement syncs from the other monitors.
+ * Starts the service's daemons on hosts where they are missing. The orchestrator never restarts a
+ * stopped daemon, and cannot start one that is masked or unknown to the monitors. It does recreate
+ * a daemon that is entirely gone from a host, once it has noticed. So a monitor that can never run
+ * again is removed: cephadm keeps its data in the cluster's folder `removed`, and its replacement
+ * syncs from the other monitors.
  */
 export async function restart(
   session: Session,

@@ -8,9 +8,10 @@ export interface FencedNodeInputs {
 }
 
 /**
- * The fence of a node that is declared offline: Ceph blocks its mounts, and then a taint lets its pods start elsewhere.
+ * The fence of a node that is declared offline: Ceph blocks its mounts, and then a taint lets its
+ * pods start elsewhere.
  *
- * Delete keeps the fence, since a host that has left the inventory may still be running. The CephMount of the next host at
- * that address lifts it.
+ * Delete keeps the fence, since a host that has left the inventory may still be running. The
+ * CephMount of the next host at that address lifts it.
  */
 export class FencedNode extends kindResource<FencedNodeInputs>("croft:storage:FencedNode") {}

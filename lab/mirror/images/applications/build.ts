@@ -26,7 +26,10 @@ const usualRelease = "trixie";
 const mergeUsr =
   '--setup-hook=cd "$1" && for name in bin sbin lib lib64; do mkdir -p usr/$name && ln -s usr/$name .; done';
 
-/** Packages are only unpacked: these need no maintainer scripts, and so none of the tools that those would call. */
+/**
+ * Packages are only unpacked: these need no maintainer scripts, and so none of the tools that those
+ * would call.
+ */
 const rootfsArguments = ({ packages, release = usualRelease }: ApplicationRecipe): string[] => [
   "--variant=extract",
   ...(release === "bookworm" ? [mergeUsr] : []),
@@ -111,7 +114,9 @@ async function cachedLayer(
   return join(folder, "layer.tar");
 }
 
-/** Writes a tar of what `fill` puts into an empty folder. Unlike `stableTar`, it keeps the owners. */
+/**
+ * Writes a tar of what `fill` puts into an empty folder. Unlike `stableTar`, it keeps the owners.
+ */
 async function pack(tar: string, fill: (tree: string) => Promise<void>): Promise<void> {
   const tree = `${tar}.tree`;
   rmSync(tree, { recursive: true, force: true });

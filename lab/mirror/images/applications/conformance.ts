@@ -1,6 +1,6 @@
 /**
- * The images of Kubernetes' conformance tests. Their tags are those of test/utils/image/manifest.go in its source, and the
- * substitutes have what the tests use of the Dockerfiles in test/images.
+ * The images of Kubernetes' conformance tests. Their tags are those of test/utils/image/manifest.go
+ * in its source, and the substitutes have what the tests use of the Dockerfiles in test/images.
  */
 import type { ArtifactRow } from "#artifacts/catalogue";
 import { kubernetesTestFiles } from "./downloads";
@@ -50,7 +50,8 @@ export const conformanceRecipes: readonly ApplicationRecipe[] = [
   {
     ...bare,
     image: `${repository}/busybox:1.37.0-1`,
-    // The shell of Debian's BusyBox drops variables with names such as `data-1`, which tests expect from `sh -c env`.
+    // The shell of Debian's BusyBox drops variables with names such as `data-1`, which tests expect
+    // from `sh -c env`.
     packages: ["bash"],
     links: { "usr/bin/sh": "bash" },
     start: { cmd: ["sh"] },

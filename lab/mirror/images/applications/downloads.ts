@@ -46,7 +46,9 @@ export const wheels = (list: string): Downloads => ({
   },
 });
 
-/** Unpacked below /usr/local. @param list lines of a SHA-256, a name, a version and a build string */
+/**
+ * Unpacked below /usr/local. @param list lines of a SHA-256, a name, a version and a build string
+ */
 export const condaPackages = (list: string): Downloads => ({
   origin: "conda-forge",
   list,

@@ -13,9 +13,14 @@ export interface ApplicationRecipe {
   readonly release?: DebianRelease;
   /** Maps the path of an executable in the image to its source file in this folder. */
   readonly programs: Readonly<Record<string, string>>;
-  /** Maps the path of an executable in the image to the name of a Go binary that the lab builds. @default none */
+  /**
+   * Maps the path of an executable in the image to the name of a Go binary that the lab builds.
+   * @default none
+   */
   readonly goBinaries?: Readonly<Record<string, string>>;
-  /** The image's user beside root, with a group of the same name and number. @default absent: none */
+  /**
+   * The image's user beside root, with a group of the same name and number. @default absent: none
+   */
   readonly user?: {
     readonly name: string;
     readonly id: number;

@@ -59,7 +59,10 @@ const gitea = (tag: string, version: string): ApplicationRecipe => ({
   },
 });
 
-/** Those that Cassandra requires, and those in which its distribution differs from the built-in defaults. */
+/**
+ * Those that Cassandra requires, and those in which its distribution differs from the built-in
+ * defaults.
+ */
 const cassandraSettings = `num_tokens: 16
 allocate_tokens_for_local_replication_factor: 3
 partitioner: org.apache.cassandra.dht.Murmur3Partitioner
@@ -78,7 +81,10 @@ const cassandraLogging = `<configuration>
 </configuration>
 `;
 
-/** Each has the entry point, variables, paths and user of the official image, as far as Croft's examples use them. */
+/**
+ * Each has the entry point, variables, paths and user of the official image, as far as Croft's
+ * examples use them.
+ */
 export const applicationRecipes = {
   mosquitto: {
     image: "docker.io/library/eclipse-mosquitto:2.0.21",
@@ -207,7 +213,8 @@ export const applicationRecipe = (image: string): ApplicationRecipe | undefined 
   );
 
 /**
- * Those of these images that the charts of an inventory render. The catalogue does not know what charts run.
+ * Those of these images that the charts of an inventory render. The catalogue does not know what
+ * charts run.
  * @param inventory as parsed from YAML; it may have faults
  */
 export function chartImagesIn(inventory: unknown, project: string): ArtifactRow[] {

@@ -5,7 +5,10 @@ import { SERVER_SIDE_APPLY, type ObjectClient } from "./object-client";
 
 export interface Apply {
   readonly manifest: Manifest;
-  /** Owner of the fields. It must stay the same for the object's life, so that fields no longer declared are removed. */
+  /**
+   * Owner of the fields. It must stay the same for the object's life, so that fields no longer
+   * declared are removed.
+   */
   readonly fieldManager: string;
   /** Take over fields from other owners. */
   readonly force: boolean;

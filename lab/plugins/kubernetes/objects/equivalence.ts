@@ -1,8 +1,8 @@
 import { isMap } from "./manifest";
 
 /**
- * Whether the API treats both values as the same. It normalises some values ("1000m" comes back as "1", an empty list not
- * at all), and these differences would otherwise show in every preview.
+ * Whether the API treats both values as the same. It normalises some values ("1000m" comes back as
+ * "1", an empty list not at all), and these differences would otherwise show in every preview.
  */
 export function equivalent(old: unknown, now: unknown): boolean {
   if (isEmpty(old) && isEmpty(now)) {

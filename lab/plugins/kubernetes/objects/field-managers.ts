@@ -1,10 +1,15 @@
 import type { ManagedFields, Manifest } from "./manifest";
 import { JSON_PATCH, type ObjectClient } from "./object-client";
 
-/** Field manager under which the original creates objects, before it switches to server-side apply. */
+/**
+ * Field manager under which the original creates objects, before it switches to server-side apply.
+ */
 export const CREATOR = "pulumi-kubernetes";
 
-/** A set of fields as the API writes it. An empty node is a member; a node with children is one only if it has the key ".". */
+/**
+ * A set of fields as the API writes it. An empty node is a member; a node with children is one only
+ * if it has the key ".".
+ */
 interface Fields {
   readonly [key: string]: Fields;
 }
@@ -32,8 +37,8 @@ function union(a: Fields, b: Fields): Fields {
 }
 
 /**
- * Before each update, the original takes over the fields of the POST that created the object, and those of kubectl. They
- * then cause no conflict, and are removed unless they are declared.
+ * Before each update, the original takes over the fields of the POST that created the object, and
+ * those of kubectl. They then cause no conflict, and are removed unless they are declared.
  * @see `fixCSAFieldManagers` in pulumi-kubernetes' provider/pkg/await/await.go
  */
 export async function takeOverFields(

@@ -79,7 +79,9 @@ const VOLUME_SOURCES = [
   "vsphereVolume",
 ];
 
-/** Paths, without indices, that can only change if the object is replaced, by API group and kind. */
+/**
+ * Paths, without indices, that can only change if the object is replaced, by API group and kind.
+ */
 const BY_KIND: Readonly<Record<string, readonly string[]>> = {
   "apps/DaemonSet": ["spec.selector"],
   "apps/Deployment": ["spec.selector"],
@@ -113,8 +115,8 @@ const BY_KIND: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Whether a difference at this path requires a replacement. ConfigMaps and Secrets are replaced too, so that the workloads
- * that use them follow, unless the provider is configured otherwise.
+ * Whether a difference at this path requires a replacement. ConfigMaps and Secrets are replaced
+ * too, so that the workloads that use them follow, unless the provider is configured otherwise.
  */
 export function isImmutable(manifest: Manifest, path: string, settings: Settings): boolean {
   const plain = path.replace(/\[\d+\]/g, "");

@@ -43,7 +43,10 @@ export function fromManifest(live: Manifest): Properties {
   ) as Properties;
 }
 
-/** A live object reduced to the declared fields: what the cluster adds is not the Pulumi program's concern. */
+/**
+ * A live object reduced to the declared fields: what the cluster adds is not the Pulumi program's
+ * concern.
+ */
 export function prune(live: unknown, declared: unknown): unknown {
   if (Array.isArray(live) && Array.isArray(declared)) {
     // Items after the declared ones were added by admission controllers (volumes, sidecars).

@@ -4,15 +4,21 @@ import type { Properties } from "#provider/grpc/wire";
 import { isMap } from "./manifest";
 import { isClusterScoped, type ObjectKind } from "./tokens";
 
-/** Marks objects with a generated name: their replacement can be created before they are deleted. */
+/**
+ * Marks objects with a generated name: their replacement can be created before they are deleted.
+ */
 export const AUTONAMED = "pulumi.com/autonamed";
 
-/** Annotations that only the original supports. They are refused, since ignoring them silently would be surprising. */
+/**
+ * Annotations that only the original supports. They are refused, since ignoring them silently would
+ * be surprising.
+ */
 const REFUSED = ["pulumi.com/waitFor", "pulumi.com/replaceUnready"];
 
 /**
  * The inputs with kind, name and namespace filled in.
- * @param defaultNamespace from the provider's configuration; undefined leaves it to the cluster's context
+ * @param defaultNamespace from the provider's configuration; undefined leaves it to the cluster's
+ * context
  */
 export function checkObject(
   { news, olds, name, randomSeed }: CheckCall,

@@ -18,9 +18,15 @@ interface Discovered {
   readonly namespaced: boolean;
 }
 
-/** Accesses objects by their manifests. Loading the official client would take longer than a preview's requests. */
+/**
+ * Accesses objects by their manifests. Loading the official client would take longer than a
+ * preview's requests.
+ */
 export class ObjectClient {
-  /** Discovery results by API path. Fetched again for a missing kind: its CRD may have been created since. */
+  /**
+   * Discovery results by API path. Fetched again for a missing kind: its CRD may have been created
+   * since.
+   */
   private readonly known = new Map<string, readonly Discovered[]>();
   /** Discovery requests that are not answered yet. A refresh reads all objects at once. */
   private readonly pending = new Map<string, Promise<unknown>>();
@@ -33,7 +39,8 @@ export class ObjectClient {
 
   /**
    * @returns undefined if the object does not exist
-   * @throws ApiError (404 for a kind that the cluster does not have), or Error if there is no answer
+   * @throws ApiError (404 for a kind that the cluster does not have), or Error if there is no
+   * answer
    */
   async request(
     verb: Verb,

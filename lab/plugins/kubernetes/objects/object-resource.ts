@@ -50,7 +50,9 @@ export class ObjectResource implements StandInResource {
     return checkObject(call, this.kind, this.cluster().settings.namespace);
   }
 
-  /** Compares the live object, reduced to the fields declared before, with the current declaration. */
+  /**
+   * Compares the live object, reduced to the fields declared before, with the current declaration.
+   */
   diff({ olds, oldInputs, news, ignoreChanges }: DiffCall): DiffAnswer {
     const { settings } = this.cluster();
     const before = normalize(oldInputs);
@@ -118,7 +120,8 @@ export class ObjectResource implements StandInResource {
     const fieldManager = String(call.olds[STATE.fieldManager] ?? "pulumi-kubernetes");
     const force = this.force(manifest);
     if (call.preview) {
-      // A preview takes no fields over, so it must override those of the POST that created the object.
+      // A preview takes no fields over, so it must override those of the POST that created the
+      // object.
       const send = async (client: ObjectClient) => {
         const forced = force || hasCreator(await client.request("GET", manifest));
         return applyObject(client, { manifest, fieldManager, force: forced, dryRun: true });
@@ -157,7 +160,10 @@ export class ObjectResource implements StandInResource {
     }
   }
 
-  /** Waits until the object is ready. If it does not become ready, it is still recorded in the state. */
+  /**
+   * Waits until the object is ready. If it does not become ready, it is still recorded in the
+   * state.
+   */
   private async settle(
     call: OperationCall,
     client: ObjectClient,
@@ -217,7 +223,10 @@ export class ObjectResource implements StandInResource {
   }
 }
 
-/** A custom kind is served shortly after its definition, and a namespace may be created shortly after its objects. */
+/**
+ * A custom kind is served shortly after its definition, and a namespace may be created shortly
+ * after its objects.
+ */
 async function retryWhileMissing<T>(call: OperationCall, work: () => Promise<T>): Promise<T> {
   for (let attempt = 1; ; attempt++) {
     try {

@@ -2,7 +2,9 @@ import { secret } from "#provider/grpc/sentinels";
 import type { Properties } from "#provider/grpc/wire";
 import { fromManifest, STATE, type Manifest } from "./manifest";
 
-/** The state of a live object: the object itself and, under hidden names, what the next run needs. */
+/**
+ * The state of a live object: the object itself and, under hidden names, what the next run needs.
+ */
 export function checkpoint(live: Manifest, inputs: Properties, fieldManager: string): Properties {
   const metadata = without(live.metadata, "managedFields");
   const outputs = fromManifest({ ...live, metadata } as Manifest);
@@ -15,7 +17,10 @@ export function checkpoint(live: Manifest, inputs: Properties, fieldManager: str
   };
 }
 
-/** A Secret's data may have been declared as `stringData`, and the engine would not mark it under its other name. */
+/**
+ * A Secret's data may have been declared as `stringData`, and the engine would not mark it under
+ * its other name.
+ */
 export function sealed(object: Properties): Properties {
   const { apiVersion, kind, data } = object;
   const isSecret = apiVersion === "v1" && kind === "Secret" && data !== undefined;

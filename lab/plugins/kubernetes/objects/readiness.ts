@@ -18,7 +18,10 @@ export interface RelatedObjects {
   bindingMode(storageClass: string | undefined): Promise<string | undefined>;
 }
 
-/** Follows the rules of `kubectl rollout status` and, for kinds that it does not cover, of the original plugin. */
+/**
+ * Follows the rules of `kubectl rollout status` and, for kinds that it does not cover, of the
+ * original plugin.
+ */
 export async function readiness(live: Manifest, related: RelatedObjects): Promise<Readiness> {
   const generation = live.metadata.generation;
   const status = map(live["status"]);

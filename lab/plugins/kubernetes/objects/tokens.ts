@@ -20,7 +20,10 @@ export function objectKind(type: string): ObjectKind | undefined {
   return { apiVersion: groupVersion.replace(/^core\//, ""), kind };
 }
 
-/** Built-in kinds without a namespace. Custom kinds are assumed to have one until the cluster is asked. */
+/**
+ * Built-in kinds without a namespace. Custom kinds are assumed to have one until the cluster is
+ * asked.
+ */
 const CLUSTER_SCOPED = new Set([
   "APIService",
   "CSIDriver",

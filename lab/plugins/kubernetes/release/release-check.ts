@@ -9,7 +9,9 @@ import { isMap } from "../objects/manifest";
 import { chartMetadata } from "./chart";
 import { DEFAULT_TIMEOUT_SECONDS, type ReleaseInputs } from "./helm-command";
 
-/** All inputs, with the value that means "not given": the original writes all of them to the state. */
+/**
+ * All inputs, with the value that means "not given": the original writes all of them to the state.
+ */
 const ZERO: Properties = {
   allowNullValues: false,
   atomic: false,
@@ -46,7 +48,10 @@ const ZERO: Properties = {
 /** Inputs without such a value. */
 const OPTIONAL = ["maxHistory", "repositoryOpts"];
 
-/** Properties that arrive with the inputs but are not inputs; `valueYamlFiles` is merged into `values`. */
+/**
+ * Properties that arrive with the inputs but are not inputs; `valueYamlFiles` is merged into
+ * `values`.
+ */
 const DROPPED = new Set(["compat", "manifest", "resourceNames", "status", "valueYamlFiles"]);
 
 const REFUSED: Readonly<Record<string, string>> = {
@@ -54,7 +59,10 @@ const REFUSED: Readonly<Record<string, string>> = {
   recreatePods: "Helm 3 has deprecated it",
 };
 
-/** The inputs with everything filled in, including the chart's own version, so that a changed chart is a changed input. */
+/**
+ * The inputs with everything filled in, including the chart's own version, so that a changed chart
+ * is a changed input.
+ */
 export async function checkRelease(
   call: CheckCall,
   defaultNamespace: string,
@@ -84,7 +92,8 @@ export async function checkRelease(
   const source = ["chart", "version", "repositoryOpts"].map((field) => inputs[field]);
   if (failures.length === 0 && !containsUnknown(source)) {
     try {
-      // Resolved as in the original: not the constraint (">= 1.2"), but the version that it selects today.
+      // Resolved as in the original: not the constraint (">= 1.2"), but the version that it selects
+      // today.
       inputs["version"] = (await chartMetadata(inputs as unknown as ReleaseInputs)).version;
     } catch (error) {
       const reason = `${(error as Error).message}; check the chart name and repository configuration.`;

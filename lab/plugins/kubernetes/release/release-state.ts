@@ -9,14 +9,17 @@ import { resourceNames } from "./resource-names";
 /** Outputs that are not inputs. */
 export const COMPUTED = ["resourceNames", "status"];
 
-/** Outputs from a stored release. `known` are earlier outputs, reused if the revision is the same. */
+/**
+ * Outputs from a stored release. `known` are earlier outputs, reused if the revision is the same.
+ */
 export function liveOutputs(live: StoredRelease, known: Properties): Properties {
   const { metadata } = live.chart;
   const knownStatus = known["status"] as { revision?: number } | undefined;
   // A revision's manifest never changes, and parsing YAML is slow.
   const same = knownStatus?.revision === live.version && known["resourceNames"] !== undefined;
   return {
-    // As in the original, a value that an earlier read has found stays, also if the release no longer has it.
+    // As in the original, a value that an earlier read has found stays, also if the release no
+    // longer has it.
     values: mergeMaps(known["values"], live.config ?? {}),
     version: metadata.version,
     resourceNames: same ? known["resourceNames"] : resourceNames(live.manifest),
@@ -42,7 +45,10 @@ export function sealed(outputs: Properties): Properties {
   return "__inputs" in outputs ? { ...outputs, __inputs: secret(outputs["__inputs"]) } : outputs;
 }
 
-/** The inputs last sent to Helm. If that change failed, the engine's own record still has the previous ones. */
+/**
+ * The inputs last sent to Helm. If that change failed, the engine's own record still has the
+ * previous ones.
+ */
 export function given(outputs: Properties, inputs: Properties): Properties {
   return (outputs["__inputs"] as Properties | undefined) ?? inputs;
 }

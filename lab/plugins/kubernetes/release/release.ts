@@ -36,13 +36,19 @@ import {
 } from "./release-state";
 import { newestRelease } from "./stored-release";
 
-/** `kubernetes:helm.sh/v3:Release`, through the helm binary. Reads come directly from Helm's own records. */
+/**
+ * `kubernetes:helm.sh/v3:Release`, through the helm binary. Reads come directly from Helm's own
+ * records.
+ */
 export class ReleaseResource implements StandInResource {
   constructor(private readonly cluster: () => Cluster) {}
 
   check: StandInResource["check"] = (call) => checkRelease(call, this.cluster().namespace());
 
-  /** Compares the live version and values, which Read has put into the outputs, with those declared now or before. */
+  /**
+   * Compares the live version and values, which Read has put into the outputs, with those declared
+   * now or before.
+   */
   diff({ olds, oldInputs, news, ignoreChanges }: DiffCall): DiffAnswer {
     const live = omit(withZeros(olds), [...COMPUTED, "__inputs"]);
     const wanted = withZeros(news);
@@ -99,7 +105,9 @@ export class ReleaseResource implements StandInResource {
     await this.helm(call, inputs, uninstallArguments(inputs));
   }
 
-  /** A failure reaches the state, and the error hooks, only if Helm has recorded a revision for it. */
+  /**
+   * A failure reaches the state, and the error hooks, only if Helm has recorded a revision for it.
+   */
   private async apply(
     verb: "install" | "upgrade",
     call: OperationCall,

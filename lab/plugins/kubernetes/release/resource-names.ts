@@ -7,8 +7,8 @@ interface Manifest {
 }
 
 /**
- * Objects of a rendered manifest by "Kind.group/apiVersion", each name with its namespace if the manifest gives one:
- * `{ "Deployment.apps/apps/v1": ["visits/visits"], "Service/v1": ["visits"] }`.
+ * Objects of a rendered manifest by "Kind.group/apiVersion", each name with its namespace if the
+ * manifest gives one: `{ "Deployment.apps/apps/v1": ["visits/visits"], "Service/v1": ["visits"] }`.
  */
 export function resourceNames(manifest: string): Record<string, string[]> {
   const groups = new Map<string, Set<string>>();

@@ -1,4 +1,7 @@
-/** The resources of a site with builds, and what their preview refuses. test/lab/builds/builder runs them. */
+/**
+ * The resources of a site with builds, and what their preview refuses. test/lab/builds/builder runs
+ * them.
+ */
 import { describe, expect, test } from "vitest";
 import { statedIn, versionsOf, wantedRows } from "#artifacts/stated";
 import { partsNamed, partsOf } from "#commands/release-versions";
@@ -83,7 +86,8 @@ test("only builders get packages, and a site without builds gets nothing", () =>
   ]);
 });
 
-// Broken by: a release that is touched before its image exists, or old images that go before the new one runs.
+// Broken by: a release that is touched before its image exists, or old images that go before the
+// new one runs.
 test("only its own release waits for a build, and the removal of old images for that", async () => {
   const { resources } = await recordingOf(inventory({ build: first }));
   const waitingFor = (label: string) =>

@@ -1,4 +1,7 @@
-/** What belongs to a build's context, and its tag. test/lab/builds/builder compares the rules of .dockerignore with BuildKit's. */
+/**
+ * What belongs to a build's context, and its tag. test/lab/builds/builder compares the rules of
+ * .dockerignore with BuildKit's.
+ */
 import { execFileSync } from "node:child_process";
 import { chmodSync, renameSync, symlinkSync, truncateSync, utimesSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -27,7 +30,8 @@ describe("the tag", () => {
     return read(folder, more).tag;
   };
 
-  // Broken by: any change to what is hashed, which would rebuild and restart every site's applications.
+  // Broken by: any change to what is hashed, which would rebuild and restart every site's
+  // applications.
   test("never changes for the same content", () => expect(tag).toBe("src-b17df61f36f3"));
 
   test.each<[string, (folder: string) => void]>([

@@ -1,6 +1,6 @@
 /**
- * Which hosts serve DNS, for which names, and in which order they are set up. What dnsmasq and CoreDNS make of it is
- * tested in the lab.
+ * Which hosts serve DNS, for which names, and in which order they are set up. What dnsmasq and
+ * CoreDNS make of it is tested in the lab.
  */
 import { expect, test } from "vitest";
 import { planDns } from "#components/addons/dns/plan";

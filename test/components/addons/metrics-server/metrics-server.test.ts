@@ -1,4 +1,7 @@
-/** Which sites get metrics-server. That `kubectl top` answers is shown in test/lab/operation/monitoring.test.ts. */
+/**
+ * Which sites get metrics-server. That `kubectl top` answers is shown in
+ * test/lab/operation/monitoring.test.ts.
+ */
 import { expect, test } from "vitest";
 import { catalogue } from "#artifacts/catalogue";
 import type { Site } from "#inventory/site";

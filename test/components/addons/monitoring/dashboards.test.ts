@@ -1,6 +1,7 @@
 /**
- * The dashboards' files against @grafana/schema. That package has only types, so the compiler lists what they allow. Not proved:
- * the fields of a Prometheus query, names of units and panels, which the schema leaves open, and what Grafana draws.
+ * The dashboards' files against @grafana/schema. That package has only types, so the compiler lists
+ * what they allow. Not proved: the fields of a Prometheus query, names of units and panels, which
+ * the schema leaves open, and what Grafana draws.
  */
 import { readFileSync } from "node:fs";
 import ts from "typescript";
@@ -19,7 +20,10 @@ const dashboard = checker.getDeclaredTypeOfSymbol(
   exported.find(({ name }) => name === "Dashboard")!,
 );
 
-/** Paths at which JSON is not of a type. An assignment would not do: no text is assignable to an enum. */
+/**
+ * Paths at which JSON is not of a type. An assignment would not do: no text is assignable to an
+ * enum.
+ */
 function misfits(value: unknown, type: ts.Type, path = ""): string[] {
   if (type.flags & (ts.TypeFlags.Any | ts.TypeFlags.Unknown)) return [];
   if (type.isUnion()) {

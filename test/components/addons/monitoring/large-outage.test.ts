@@ -1,4 +1,7 @@
-/** Debian's Alertmanager and ntfy, and a simulated Discord, whose limits are from discord.com/developers/docs, "Embed Limits". */
+/**
+ * Debian's Alertmanager and ntfy, and a simulated Discord, whose limits are from
+ * discord.com/developers/docs, "Embed Limits".
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";

@@ -1,6 +1,6 @@
 /**
- * Monitoring: what is scraped, and what each host gets for it. That the daemons understand their options and files is
- * shown in test/lab/operation/monitoring.test.ts.
+ * Monitoring: what is scraped, and what each host gets for it. That the daemons understand their
+ * options and files is shown in test/lab/operation/monitoring.test.ts.
  */
 import { expect, test } from "vitest";
 import { parse } from "yaml";

@@ -1,6 +1,6 @@
 /**
- * A vendor's package source on a host. `curl` is a stand-in. That apt refuses lists signed by another key of the same file
- * was tried by hand.
+ * A vendor's package source on a host. `curl` is a stand-in. That apt refuses lists signed by
+ * another key of the same file was tried by hand.
  */
 import { expect, test } from "vitest";
 import { kind } from "#components/addons/monitoring/kinds/package-source/kind";
@@ -42,7 +42,8 @@ test("another address or key shows as such, and is restored", async () => {
   expect(await kind.read(host, declared)).toBe(undefined);
 });
 
-// Broken by: the HTML of a captive portal or proxy, taken for a key. apt would say that nothing is signed.
+// Broken by: the HTML of a captive portal or proxy, taken for a key. apt would say that nothing is
+// signed.
 test("a response that is not a key is refused", async () => {
   const host = new StandInHost({ curl: curl("<html>Please log in</html>") });
   await expect(kind.create(host, declared)).rejects.toThrow(

@@ -1,4 +1,7 @@
-/** Which pods count as failing. That the exporter gets them from the API is shown in test/lab/operation/monitoring.test.ts. */
+/**
+ * Which pods count as failing. That the exporter gets them from the API is shown in
+ * test/lab/operation/monitoring.test.ts.
+ */
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { needs } from "#test/support/prerequisites";

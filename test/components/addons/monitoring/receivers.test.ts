@@ -1,4 +1,7 @@
-/** The resources of receivers, rules and `metrics`. That they work is shown in test/commands/alert and operation/logs-and-metrics. */
+/**
+ * The resources of receivers, rules and `metrics`. That they work is shown in test/commands/alert
+ * and operation/logs-and-metrics.
+ */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { renderAlertmanager } from "#components/addons/monitoring/receivers";

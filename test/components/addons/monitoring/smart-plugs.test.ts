@@ -1,7 +1,8 @@
 /**
- * Power metering with smart plugs, against small simulators of their documented interfaces. No real smart plug has been
- * queried.
- * @see shelly-api-docs.shelly.cloud, Gen2, Switch; tasmota.github.io, Commands, Status 8; Shelly's first generation, /meter/0
+ * Power metering with smart plugs, against small simulators of their documented interfaces. No real
+ * smart plug has been queried.
+ * @see shelly-api-docs.shelly.cloud, Gen2, Switch; tasmota.github.io, Commands, Status 8; Shelly's
+ * first generation, /meter/0
  */
 import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -96,7 +97,8 @@ test("power draw is exposed by host, and a smart plug with an unexpected respons
     expect(logged).toContain("HTTPError 404");
     expect(logged).toContain("on: ");
     expect(logged).toContain("True is no number");
-    // Broken by: an error that aborts the entire response, and with it the readings of every other smart plug.
+    // Broken by: an error that aborts the entire response, and with it the readings of every other
+    // smart plug.
     expect(logged).toContain(`other: ${elsewhere} answers no watts: BadStatusLine`);
   } finally {
     reader.kill();

@@ -1,4 +1,6 @@
-/** What a read makes of a node's answers. The real commands are run in test/kernel/network-policies. */
+/**
+ * What a read makes of a node's answers. The real commands are run in test/kernel/network-policies.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/addons/network-policies/kinds/enforcement/kind";
 import { StandInHost } from "../../kubernetes/stand-in-host";
@@ -6,7 +8,10 @@ import { access } from "../../kubernetes/fake-session";
 
 const declared = { access: access("solo"), problems: [] };
 
-/** @param lacks words for what the node lacks; restarting the unit brings back its rules and the table */
+/**
+ * @param lacks words for what the node lacks; restarting the unit brings back its rules and the
+ * table
+ */
 function node(...lacks: ("enforcer" | "nft_queue" | "rules" | "table")[]) {
   const commands = {
     nft: `case "$*" in

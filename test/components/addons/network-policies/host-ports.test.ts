@@ -1,4 +1,7 @@
-/** Which pods reach Prometheus and Alertmanager. test/lab/upgrades/released-init-site has real connections. */
+/**
+ * Which pods reach Prometheus and Alertmanager. test/lab/upgrades/released-init-site has real
+ * connections.
+ */
 import { expect, test } from "vitest";
 import { renderFirewall } from "#components/host/firewall";
 import { planHost } from "#components/host/plan";

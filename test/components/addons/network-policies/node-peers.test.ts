@@ -1,4 +1,7 @@
-/** The short form of the nodes' addresses. test/lab/preview/plain-previews counts the lines that Pulumi prints for it. */
+/**
+ * The short form of the nodes' addresses. test/lab/preview/plain-previews counts the lines that
+ * Pulumi prints for it.
+ */
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { liveObjects } from "#components/kubernetes/kinds/kubernetes-addon/difference";

@@ -1,4 +1,7 @@
-/** The policies that an inventory leads to. That they admit and drop connections is shown in test/lab/network/isolation. */
+/**
+ * The policies that an inventory leads to. That they admit and drop connections is shown in
+ * test/lab/network/isolation.
+ */
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { expandNodePeers } from "#components/kubernetes/node-peers";

@@ -1,4 +1,7 @@
-/** What the kind makes of a namespace's Services. A real API answers in test/lab/network/ports.test.ts. */
+/**
+ * What the kind makes of a namespace's Services. A real API answers in
+ * test/lab/network/ports.test.ts.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/addons/ports/kinds/entrances/kind";
 import { obstacles, renderServices } from "#components/addons/ports/kinds/entrances/services";

@@ -1,4 +1,7 @@
-/** The ways to the port behind a login. test/lab/upgrades/released-init-site tries them from a machine at home. */
+/**
+ * The ways to the port behind a login. test/lab/upgrades/released-init-site tries them from a
+ * machine at home.
+ */
 import { expect, test } from "vitest";
 import { renderFirewall } from "#components/host/firewall";
 import { planHost } from "#components/host/plan";

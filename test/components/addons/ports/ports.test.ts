@@ -1,4 +1,7 @@
-/** Where ports and addresses are, and the graph. That packets arrive is shown in test/lab/network/ports.test.ts. */
+/**
+ * Where ports and addresses are, and the graph. That packets arrive is shown in
+ * test/lab/network/ports.test.ts.
+ */
 import { expect, test } from "vitest";
 import { planAddresses } from "#components/addons/service-addresses/plan";
 import { renderPools } from "#components/addons/service-addresses/render";
@@ -158,8 +161,8 @@ test("Local is refused if no worker is in the address's network", () => {
   );
 });
 
-// The hashes are those that commit 2bab29ec computed. Broken by: a new field of every Release or Container, which would
-// update the ports of every existing site.
+// The hashes are those that commit 2bab29ec computed. Broken by: a new field of every Release or
+// Container, which would update the ports of every existing site.
 test.each([
   ["e23fc8cdfe23", undefined],
   ["10d5e87e5e74", { name: "wiki", port: 80 }],

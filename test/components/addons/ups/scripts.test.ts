@@ -1,6 +1,6 @@
 /**
- * The scripts in the real shell, with stand-ins for systemd, the container runtime and the network, and with a `sleep` that
- * takes 50 ms. test/lab/operation/ups has the real ones.
+ * The scripts in the real shell, with stand-ins for systemd, the container runtime and the network,
+ * and with a `sleep` that takes 50 ms. test/lab/operation/ups has the real ones.
  */
 import { execFile, execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -75,7 +75,8 @@ const watch = shellScripts(join(__dirname, "../../../../components/addons/ups"),
 const run = (command: string, input = "") =>
   execFileSync("sh", ["-c", watch(command)], { input, encoding: "utf8" });
 
-// The words of `ups.status` are from NUT's docs/new-drivers.txt, "Status data". There is one every 20 seconds.
+// The words of `ups.status` are from NUT's docs/new-drivers.txt, "Status data". There is one every
+// 20 seconds.
 test.each([
   ["an outage, after a minute", ["OL", "OB DISCHRG", "OB", "OB", "OB"], "4"],
   ["flickers that add up to more", ["OB", "OB", "OB", "OL CHRG", "OB", "OB", "OB"], ""],

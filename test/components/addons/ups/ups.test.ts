@@ -1,4 +1,7 @@
-/** Who shuts down when, and what the hosts get for it. What NUT makes of these files is shown in test/lab/operation/ups. */
+/**
+ * Who shuts down when, and what the hosts get for it. What NUT makes of these files is shown in
+ * test/lab/operation/ups.
+ */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -103,7 +106,8 @@ test("udev's rules are reloaded and applied before the driver starts, but not at
   ]);
 });
 
-// Expected bytes from ups.conf(5) and NUT's docs/config-notes.txt, "Details about the configuration files".
+// Expected bytes from ups.conf(5) and NUT's docs/config-notes.txt, "Details about the configuration
+// files".
 test("options of the driver stay text, and flags have no value", () => {
   const options = { ondelay: -1, ignorelb: true, pollonly: false, desc: 'the "big" one #2' };
   expect(renderDriver(planWith({ host: "opti4", options }).own!)).toBe(`[ups]

@@ -1,4 +1,7 @@
-/** The site's root certificate under the real engine, with OpenSSL and Chromium. Not proved here: phones, and the real `tls` plugin. */
+/**
+ * The site's root certificate under the real engine, with OpenSSL and Chromium. Not proved here:
+ * phones, and the real `tls` plugin.
+ */
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { writeFileSync } from "node:fs";
@@ -14,7 +17,10 @@ needs("engine");
 
 const long = { timeout: 600_000 };
 
-/** It also signs for a name outside the domain, as a thief of its key would. @param isOld whether it creates the CA as Croft 0.3.0 did */
+/**
+ * It also signs for a name outside the domain, as a thief of its key would.
+ * @param isOld whether it creates the CA as Croft 0.3.0 did
+ */
 const program = (domain: string, isOld = false) => `
   const { PageAuthority } = require(${JSON.stringify(resolve("dist/components/addons/web/certificate-authority"))});
   const pages = [{ id: "wiki", host: "wiki.${domain}" }, { id: "bank", host: "bank.test" }];

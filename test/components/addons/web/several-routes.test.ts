@@ -1,4 +1,7 @@
-/** Releases with a list as their `page`, and routes with a path. That Traefik routes them so is shown in test/lab/web/web.test.ts. */
+/**
+ * Releases with a list as their `page`, and routes with a path. That Traefik routes them so is
+ * shown in test/lab/web/web.test.ts.
+ */
 import { expect, test } from "vitest";
 import { planDns } from "#components/addons/dns/plan";
 import { planProbes } from "#components/addons/monitoring/plan";
@@ -94,7 +97,8 @@ test("a route names the certificate only in its own release, and waits for it in
   });
 });
 
-// Traefik's rules are those of loadRouter in its pkg/provider/kubernetes/ingress, and their length is the default priority.
+// Traefik's rules are those of loadRouter in its pkg/provider/kubernetes/ingress, and their length
+// is the default priority.
 test("a path matches whole segments, and ranks above shorter ones", () => {
   const ingress = renderIngress(planWeb(siteOf({ shop: api }))!.pages[0]!, undefined);
   const backend = { service: { name: "shop", port: { number: 80 } } };

@@ -1,4 +1,7 @@
-/** The owner's domain, a tunnel and further home networks. test/lab/web/ways-in.test.ts has the real Traefik, lego and Tailscale. */
+/**
+ * The owner's domain, a tunnel and further home networks. test/lab/web/ways-in.test.ts has the real
+ * Traefik, lego and Tailscale.
+ */
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { connectorFaults } from "#components/addons/network-policies/connector";

@@ -1,6 +1,6 @@
 /**
- * Web apps with a hostname and HTTPS: their plan, the balancers' part in it, and the graph. That Traefik understands its
- * options and serves them is shown in test/lab/web/web.test.ts.
+ * Web apps with a hostname and HTTPS: their plan, the balancers' part in it, and the graph. That
+ * Traefik understands its options and serves them is shown in test/lab/web/web.test.ts.
  */
 import { expect, test } from "vitest";
 import { webAppsTopic } from "#components/addons/web/health/web-apps";
@@ -216,7 +216,8 @@ test("children, outputs, and secrets", async () => {
   expect(recording.outputs["pages"]).toEqual({ wiki: "https://read.home.internal/" });
   expect(recording.outputs["webAuthority"]).toContain("BEGIN CERTIFICATE");
   expect(recording.lookUp("kubernetes:core/v1:Secret", "web-wiki").secrets).toContain("stringData");
-  // Broken by: an Ingress that does not wait for its release. It would never become ready without the Service.
+  // Broken by: an Ingress that does not wait for its release. It would never become ready without
+  // the Service.
   const before = ancestors(resources).get("kubernetes:networking.k8s.io/v1:Ingress web-wiki");
   expect([...before!]).toEqual(
     expect.arrayContaining([

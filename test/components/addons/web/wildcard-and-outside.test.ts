@@ -1,6 +1,6 @@
 /**
- * The wildcard certificate, and web apps outside the cluster. test/lab/web/wildcard-certificate.test.ts has the real lego
- * and Traefik.
+ * The wildcard certificate, and web apps outside the cluster.
+ * test/lab/web/wildcard-certificate.test.ts has the real lego and Traefik.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";

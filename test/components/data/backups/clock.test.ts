@@ -1,4 +1,7 @@
-/** Backups after a clock was wrong, with the real Borg. `timedatectl` is a stand-in, and archives are dated by hand. */
+/**
+ * Backups after a clock was wrong, with the real Borg. `timedatectl` is a stand-in, and archives
+ * are dated by hand.
+ */
 import { describe, expect, test } from "vitest";
 import { clockScriptPath } from "#components/data/backups/live/places";
 import { oldestFirst } from "#components/data/recovery/repositories";
@@ -29,7 +32,8 @@ test("a backup from the future in the repository of a former host is older than 
 });
 
 describe.runIf(has("borg", "python"))("with Borg", { timeout: 240_000 }, () => {
-  // Broken by: Borg's own order, in which the backup of 2090 stays the newest, and takes the place of today's.
+  // Broken by: Borg's own order, in which the backup of 2090 stays the newest, and takes the place
+  // of today's.
   test("a backup that is dated in the future does not count as newer than the next one", async () => {
     const { sh, backUp, bringBack, days } = await afterWrongClock(true);
     await backUp();

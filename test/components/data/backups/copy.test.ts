@@ -1,6 +1,7 @@
 /**
- * The copy in a bucket, there and back, with Debian's Borg and rclone and a real S3 server. Not proved here: systemd, SSH, and a
- * provider's server. test/lab/backups/backup-copy.test.ts has the first two.
+ * The copy in a bucket, there and back, with Debian's Borg and rclone and a real S3 server. Not
+ * proved here: systemd, SSH, and a provider's server. test/lab/backups/backup-copy.test.ts has the
+ * first two.
  */
 import { spawn } from "node:child_process";
 import { createHash } from "node:crypto";
@@ -81,7 +82,9 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
                 .digest("hex"),
             ]),
         ),
-      /** @returns what the command says, and the archives of the download, whose data are verified */
+      /**
+       * @returns what the command says, and the archives of the download, whose data are verified
+       */
       async fetch(at?: string, hosts = site.hosts) {
         const said: string[] = [];
         const backups = { ...site.backups!, to: { host: hosts[0]!.name, folder } };
@@ -91,7 +94,8 @@ describe.runIf(has("borg", "rclone", "s3Server"))("with a bucket", { timeout: 60
           say: (line: string) => said.push(line),
         };
         await fetchCopy({ stack: "home", yes: true, ...(at && { at }) }, context);
-        // A full check would report the chunks of pruned archives, which the bucket keeps, as orphans.
+        // A full check would report the chunks of pruned archives, which the bucket keeps, as
+        // orphans.
         const list = `borg check --repository-only _restored/nas
           for name in $(borg list --short _restored/nas); do borg extract --stdout _restored/nas::$name >_data; head -n 1 _data; done`;
         return { said, archives: (await sh(list)).trim().split("\n") };

@@ -1,4 +1,7 @@
-/** The lines for an external backup server, with the real sshd and Borg. No provider's own server is asked. */
+/**
+ * The lines for an external backup server, with the real sshd and Borg. No provider's own server is
+ * asked.
+ */
 import { spawnSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";

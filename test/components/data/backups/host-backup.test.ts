@@ -1,4 +1,7 @@
-/** A host's repository and passphrase. What Borg itself makes of it is shown in test/lab/backups/hosts.test.ts. */
+/**
+ * A host's repository and passphrase. What Borg itself makes of it is shown in
+ * test/lab/backups/hosts.test.ts.
+ */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -51,7 +54,8 @@ test("a repository is created once, and found again", async () => {
   expect(passphraseOf()).toBe("first");
 });
 
-// Broken by: taking the repository for deleted. A new one on the system disk would hide the backups.
+// Broken by: taking the repository for deleted. A new one on the system disk would hide the
+// backups.
 test("no repository is created while the disk of the backups is not mounted", async () => {
   const disk = join(folder, "..");
   const findmnt = `case $* in *--fstab*) echo ${disk} ;; *) cat "$host/mounted" ;; esac`;
@@ -133,7 +137,8 @@ test("a deleted repository is missing, unless its host is declared offline", asy
   expect((await kind.read(host, away))?.inputs).toEqual(away);
 });
 
-// Broken by: keeping the cache, from which Borg would take the stale chunks of unchanged files again.
+// Broken by: keeping the cache, from which Borg would take the stale chunks of unchanged files
+// again.
 test("Borg's files cache is discarded once, and its other caches stay", async () => {
   const paths = ["files", "files.wiki", "chunks"].map((name) => `backups/.cache/borg/a/${name}`);
   const host = new StandInHost(healthy, Object.fromEntries(paths.map((path) => [path, "old"])));
@@ -149,7 +154,8 @@ test("Borg's files cache is discarded once, and its other caches stay", async ()
   expect(host.text(paths[0]!)).toBe("new\n");
 });
 
-// Broken by: leaving the copy of the cache in Borg's open transaction, which its next command rolls back to.
+// Broken by: leaving the copy of the cache in Borg's open transaction, which its next command rolls
+// back to.
 test.runIf(has("borg"))(
   "the real Borg reads every file again, also after an interrupted backup",
   async () => {

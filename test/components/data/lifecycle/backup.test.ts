@@ -1,6 +1,6 @@
 /**
- * A release's backup and restore, with the real Borg; skipped without it. The cluster and systemd are simulated: what the real
- * ones do is shown in test/lab/backups/release-backups.test.ts.
+ * A release's backup and restore, with the real Borg; skipped without it. The cluster and systemd
+ * are simulated: what the real ones do is shown in test/lab/backups/release-backups.test.ts.
  */
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";

@@ -1,4 +1,7 @@
-/** The rule for links, on the real kernel. test/lab/recovery/intruder.test.ts has the commands that use it. */
+/**
+ * The rule for links, on the real kernel. test/lab/recovery/intruder.test.ts has the commands that
+ * use it.
+ */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { confining } from "#components/data/lifecycle/confine";
@@ -8,7 +11,9 @@ import { needs } from "#test/support/prerequisites";
 
 needs("root", "python", "namespaces");
 
-/** `app`, `deep` and the claim's `data` are links of the owner's. Each `link` is an application's. */
+/**
+ * `app`, `deep` and the claim's `data` are links of the owner's. Each `link` is an application's.
+ */
 function confined(path: string, command: string): string {
   const cwd = folderWith({
     "host/file": "secret",

@@ -1,4 +1,7 @@
-/** Libraries and the volumes of other nodes, with the real Borg. test/lab/backups/large-volumes.test.ts has the real cluster. */
+/**
+ * Libraries and the volumes of other nodes, with the real Borg.
+ * test/lab/backups/large-volumes.test.ts has the real cluster.
+ */
 import { describe, expect, test, vi } from "vitest";
 import { has } from "#test/support/prerequisites";
 import { borgSite, lastCopy } from "./support/borg-site";

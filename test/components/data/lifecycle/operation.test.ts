@@ -1,4 +1,6 @@
-/** The workstation's end of a Lease, with canned answers. operations.test.ts has the real other end. */
+/**
+ * The workstation's end of a Lease, with canned answers. operations.test.ts has the real other end.
+ */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { withLease } from "#components/data/recovery/with-lease";
 import { heldLeases } from "#components/data/lifecycle/operation";

@@ -1,6 +1,6 @@
 /**
- * Where the operations on a release meet, with the real Borg. The cluster, Helm and systemd are simulated;
- * test/lab/backups/operation-pairs.test.ts has the real ones.
+ * Where the operations on a release meet, with the real Borg. The cluster, Helm and systemd are
+ * simulated; test/lab/backups/operation-pairs.test.ts has the real ones.
  */
 import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";

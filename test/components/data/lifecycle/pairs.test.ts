@@ -1,8 +1,9 @@
 /**
- * Random sequences of operations on one release, two at a time, each killed or stalled at any of its commands. The commands, the
- * steps of `pulumi up`, their scripts and the Python package are real. The cluster, Helm, Borg and the SSH relay of rsync are simulated.
- * CROFT_TEST_SEED=NUMBER and CROFT_TEST_SEQUENCES=NUMBER choose other sequences; how a pair interleaves is up to the machine.
- * Not in here: `drill` and `import --data`.
+ * Random sequences of operations on one release, two at a time, each killed or stalled at any of
+ * its commands. The commands, the steps of `pulumi up`, their scripts and the Python package are
+ * real. The cluster, Helm, Borg and the SSH relay of rsync are simulated. CROFT_TEST_SEED=NUMBER
+ * and CROFT_TEST_SEQUENCES=NUMBER choose other sequences; how a pair interleaves is up to the
+ * machine. Not in here: `drill` and `import --data`.
  */
 import fc from "fast-check";
 import { test, vi } from "vitest";

@@ -1,6 +1,6 @@
 /**
- * The pause of a backup, with the real Borg and the real freezer. containerd, systemd and the cluster are simulated:
- * test/lab/backups/paused-backups.test.ts has real databases.
+ * The pause of a backup, with the real Borg and the real freezer. containerd, systemd and the
+ * cluster are simulated: test/lab/backups/paused-backups.test.ts has real databases.
  */
 import { describe, expect, test } from "vitest";
 import type { BackupMode } from "#components/data/backups/schema";

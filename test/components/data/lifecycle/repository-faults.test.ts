@@ -1,6 +1,6 @@
 /**
- * Faults of the repository and of Borg's cache, crossed with the kinds of volume, with the real Borg. test/lab/backups/bad-days.test.ts
- * has a real cluster, and a repository on another host.
+ * Faults of the repository and of Borg's cache, crossed with the kinds of volume, with the real
+ * Borg. test/lab/backups/bad-days.test.ts has a real cluster, and a repository on another host.
  */
 import { execFileSync } from "node:child_process";
 import { describe, expect, onTestFinished, test, vi } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * Faults crossed with the kinds of volume, with the real Borg. Each restore ends with the exact files, or with a failure that
- * names the cause and loses nothing. Not proved here: the cluster, and a repository on another host.
+ * Faults crossed with the kinds of volume, with the real Borg. Each restore ends with the exact
+ * files, or with a failure that names the cause and loses nothing. Not proved here: the cluster,
+ * and a repository on another host.
  */
 import { execFileSync } from "node:child_process";
 import { describe, expect, onTestFinished, test } from "vitest";
@@ -10,7 +11,9 @@ import { threeKinds } from "./support/three-kinds";
 
 const realBorg = `PATH='${process.env["PATH"]}' borg`;
 
-/** Writes rows, and exits without closing the database, so that the last ones are only in its WAL. */
+/**
+ * Writes rows, and exits without closing the database, so that the last ones are only in its WAL.
+ */
 const writeRows = `python3 -c 'import os, sqlite3
 c = sqlite3.connect("app.db", isolation_level=None); c.execute("pragma journal_mode=wal"); c.execute("pragma synchronous=off")
 c.execute("create table if not exists t(i integer primary key, x)")
@@ -161,7 +164,8 @@ describe.runIf(has("borg", "python", "root"))("a restore", { timeout: 600_000 },
     for (const kind of kinds) {
       const was = await kind.tree();
       await kind.sh("rm -r d");
-      // As Borg leaves them: a folder gets its owner after its files, and a file its time after its content.
+      // As Borg leaves them: a folder gets its owner after its files, and a file its time after its
+      // content.
       const interrupted = `${realBorg} "$@"; cd */d; rm c; : >b; chown 0 .; stat -c %i a >${site.root}/inode; kill -KILL $PPID`;
       on(/^borg extract/, () => interrupted);
       await expect(restore(kind.name)).rejects.toThrow();

@@ -1,4 +1,7 @@
-/** What a read says about a NAS, with stand-ins for binaries. test/kernel/nas.test.ts has a real export. */
+/**
+ * What a read says about a NAS, with stand-ins for binaries. test/kernel/nas.test.ts has a real
+ * export.
+ */
 import { expect, test } from "vitest";
 import { kind } from "#components/data/nfs/kinds/nas-export/kind";
 import { access } from "../../kubernetes/fake-session";

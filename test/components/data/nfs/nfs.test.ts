@@ -1,6 +1,6 @@
 /**
- * A shared directory on a site without Ceph: who has it, and what makes it so. That machines mount it, also after a restart of
- * the server, is shown in test/kernel: containers have no NFS.
+ * A shared directory on a site without Ceph: who has it, and what makes it so. That machines mount
+ * it, also after a restart of the server, is shown in test/kernel: containers have no NFS.
  */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";

@@ -1,6 +1,7 @@
 /**
- * Where volumes are on small sites, and which changes of that place are refused. The scripts run in the real shell, with a
- * stand-in for kubectl; test/lab/setup/single-node.test.ts has a real cluster.
+ * Where volumes are on small sites, and which changes of that place are refused. The scripts run in
+ * the real shell, with a stand-in for kubectl; test/lab/setup/single-node.test.ts has a real
+ * cluster.
  */
 import { expect, test } from "vitest";
 import { kind } from "#components/data/volumes/kinds/volumes-place/kind";

@@ -1,4 +1,7 @@
-/** The timer's script and the status's probes on real folders, and the alert on that script's metrics. kubectl is a stand-in. */
+/**
+ * The timer's script and the status's probes on real folders, and the alert on that script's
+ * metrics. kubectl is a stand-in.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";

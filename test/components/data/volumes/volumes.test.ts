@@ -1,6 +1,7 @@
 /**
- * Dynamically provisioned volumes: their plan, the scripts that create them, and the graph. That the provisioner
- * understands its configuration is shown in test/lab/storage/volumes.test.ts, with a substitute for upstream's image.
+ * Dynamically provisioned volumes: their plan, the scripts that create them, and the graph. That
+ * the provisioner understands its configuration is shown in test/lab/storage/volumes.test.ts, with
+ * a substitute for upstream's image.
  */
 import { execFileSync } from "node:child_process";
 import {

@@ -10,7 +10,10 @@ export interface BannerArgs {
   readonly hosts: Readonly<Record<string, ManagedHost>>;
 }
 
-/** Greets those who log in, and says where the shared files are. Creates: /etc/motd on every host. Delete removes it. */
+/**
+ * Greets those who log in, and says where the shared files are. Creates: /etc/motd on every host.
+ * Delete removes it.
+ */
 export class Banner extends pulumi.ComponentResource {
   static readonly type = "croft:banner:Banner";
 

@@ -1,4 +1,6 @@
-/** A chart's ways around a login. That Traefik asks for it is shown in test/lab/network/isolation. */
+/**
+ * A chart's ways around a login. That Traefik asks for it is shown in test/lab/network/isolation.
+ */
 import { expect, test } from "vitest";
 import { planExposure } from "#components/site/exposure";
 import { factsOf } from "#components/releases/charts/facts";

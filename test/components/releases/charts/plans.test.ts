@@ -1,4 +1,7 @@
-/** What follows from a chart's objects. test/components/releases/charts/commands has Helm render them. */
+/**
+ * What follows from a chart's objects. test/components/releases/charts/commands has Helm render
+ * them.
+ */
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import type { LockRow } from "#artifacts/lock";

@@ -1,4 +1,7 @@
-/** What `patch` and `power on` learn from the answers that `status` gets too. Real hosts answer in test/lab/operation/patch. */
+/**
+ * What `patch` and `power on` learn from the answers that `status` gets too. Real hosts answer in
+ * test/lab/operation/patch.
+ */
 import { expect, test } from "vitest";
 import { healthProblems } from "#components/site/health/check";
 import { cephGaps } from "#components/storage/health";

@@ -1,4 +1,6 @@
-/** Which requests count as "down". Real requests are made in test/commands/status/survey.test.ts. */
+/**
+ * Which requests count as "down". Real requests are made in test/commands/status/survey.test.ts.
+ */
 import { expect, test } from "vitest";
 import { reportOf } from "#commands/status/report";
 import { healthProblems } from "#components/site/health/check";
@@ -41,7 +43,8 @@ test.each([
     summary: "2 of 3 web apps answering, 1 not checked in time",
   });
   expect(report.attention).toEqual([]);
-  // Broken by: letting `patch` go on to the next host, or `power on` report that all web apps answer.
+  // Broken by: letting `patch` go on to the next host, or `power on` report that all web apps
+  // answer.
   expect(healthProblems(survey)).toEqual([
     { topic: "pages", severity: "degraded", text: `${API}: not checked in time` },
   ]);

@@ -29,10 +29,16 @@ const clients = {
   wal: `${exec("sqlite")} python3 /etc/server.py wal`,
 };
 
-/** Each update changes every 20th row, and so every page. All values have one width, since a change of size empties the cache. */
+/**
+ * Each update changes every 20th row, and so every page. All values have one width, since a change
+ * of size empties the cache.
+ */
 const [ROWS, STRIDE, FIRST_VALUE] = [2000, 20, 1000];
 
-/** The release `ledger` on a site whose control plane is node1, and the values that its databases have committed. */
+/**
+ * The release `ledger` on a site whose control plane is node1, and the values that its databases
+ * have committed.
+ */
 export class Ledger {
   committed: readonly number[] = Array<number>(ROWS).fill(FIRST_VALUE);
   private updates = 0;
@@ -82,7 +88,10 @@ export class Ledger {
     return this.onlyOn(node, () => this.kubectl("delete pods --all"));
   }
 
-  /** A stopped process does not handle SIGTERM, so these get SIGKILL without being restarted on their old node. */
+  /**
+   * A stopped process does not handle SIGTERM, so these get SIGKILL without being restarted on
+   * their old node.
+   */
   killAndMove(from: string, to: string): Promise<void> {
     return this.onlyOn(to, async () => {
       await this.site().on(

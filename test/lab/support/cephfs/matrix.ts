@@ -4,7 +4,10 @@ import { expect, onTestFinished, test } from "vitest";
 import type { LabSite } from "../site";
 import { type FileClient, startClient } from "./client";
 
-/** A file of "aaaa" is written twice, since Ceph changes the clients' capabilities at the first conflict. */
+/**
+ * A file of "aaaa" is written twice, since Ceph changes the clients' capabilities at the first
+ * conflict.
+ */
 const inPlace = { written: ["b", "c"], contents: ["baaa", "caaa"] };
 const whole = (...contents: string[]) => ({ written: contents, contents });
 
@@ -100,13 +103,15 @@ export function consistencyTests(own: Mounter, other: Mounter): void {
     const driver = await driverOf(own);
     const missed = await missedWrites(...(await clientsOn(other, own)), "read_held");
     console.log(`An open file on ${driver} has missed: ${missed.join(", ") || "nothing"}`);
-    // While another host has the file open, the kernel's driver sends mapped pages only at msync or with its periodic writeback.
+    // While another host has the file open, the kernel's driver sends mapped pages only at msync or
+    // with its periodic writeback.
     const unsent =
       (await driverOf(other)) === "kernel" ? ["mapped", "mapped (even if opened again)"] : [];
     expect([...documentedLimits[driver], ...unsent]).toEqual(expect.arrayContaining(missed));
   });
 
-  // A backup opens the files of a running database, and each open makes the kernel drop their pages.
+  // A backup opens the files of a running database, and each open makes the kernel drop their
+  // pages.
   test("opening a file loses nothing that another process writes to its mapped pages", async () => {
     const [writer, reader] = await clientsOn(own, own);
     await writer.call("rewrite", "file", "a");
@@ -140,7 +145,8 @@ export function consistencyTests(own: Mounter, other: Mounter): void {
       expect(await client.call("sql", "db", "select x from t")).toBe("0 1 2 3");
   });
 
-  // Broken by: fuse_disable_pagecache. Each process that opens the WAL's index also drops the pages that the others have mapped.
+  // Broken by: fuse_disable_pagecache. Each process that opens the WAL's index also drops the pages
+  // that the others have mapped.
   test("processes on one host share SQLite's WAL", async () => {
     const [first, second] = await clientsOn(own, other);
     await first.call("sql", "db", "pragma journal_mode=wal", "create table t as select 0 as x");

@@ -32,7 +32,10 @@ const withFailover = (failure: Failure) => async (data: DataSite) => {
   await awaitRejoin(data, node);
 };
 
-/** Each causes its disruption, asserts that it has happened and ends it, but does not wait for the site to recover. */
+/**
+ * Each causes its disruption, asserts that it has happened and ends it, but does not wait for the
+ * site to recover.
+ */
 export const disrupt: Record<
   SoakEvent["disruption"],
   (data: DataSite, event: SoakEvent) => Promise<unknown>

@@ -20,7 +20,10 @@ export interface SoakEvent {
   readonly seconds: number;
 }
 
-/** An endless schedule, in rounds that have each disruption once. The same seed gives the same schedule. */
+/**
+ * An endless schedule, in rounds that have each disruption once. The same seed gives the same
+ * schedule.
+ */
 export function* scheduleOf(
   seed: number,
   hosts: readonly string[],

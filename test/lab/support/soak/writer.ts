@@ -1,7 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { LabSite } from "../site";
 
-/** Adds a numbered row to a guestbook once a second, through the load balancer, and notes each that was acknowledged. */
+/**
+ * Adds a numbered row to a guestbook once a second, through the load balancer, and notes each that
+ * was acknowledged.
+ */
 export class RowWriter {
   readonly acknowledged: string[] = [];
   /** The longest time without an acknowledged row. */

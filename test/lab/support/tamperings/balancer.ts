@@ -7,7 +7,10 @@ export const haproxy = "haproxy on gate";
 const admin = (command: string) => `echo '${command}' | socat - /run/haproxy/admin.sock >/dev/null`;
 const states = "echo 'show servers state' | socat - /run/haproxy/admin.sock";
 
-/** haproxy on the gate: its configuration and its servers, each in the files and in the running process. */
+/**
+ * haproxy on the gate: its configuration and its servers, each in the files and in the running
+ * process.
+ */
 export const balancerTamperings: readonly Tampering[] = [
   {
     title: "the balancer stopped",

@@ -1,6 +1,8 @@
 import { row, type Tampering } from "../tampering";
 
-/** What a node needs from its kernel: modules, parameters and no swap, now and after the next boot. */
+/**
+ * What a node needs from its kernel: modules, parameters and no swap, now and after the next boot.
+ */
 export const kernelTamperings: readonly Tampering[] = [
   {
     title: "a kernel parameter changed live",

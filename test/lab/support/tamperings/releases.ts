@@ -8,7 +8,10 @@ const differences = (...of: readonly string[]) =>
 const release = (...fields: readonly string[]) =>
   row("kubernetes:helm.sh/v3:Release", "releases-visits", ...fields);
 
-/** Releases belong to another provider, but a preview must show their drift too, whichever plugin serves it. */
+/**
+ * Releases belong to another provider, but a preview must show their drift too, whichever plugin
+ * serves it.
+ */
 export const releaseTamperings: readonly Tampering[] = [
   {
     title: "a value of a release that nobody declared",

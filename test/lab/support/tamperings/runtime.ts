@@ -19,7 +19,10 @@ const corednsAgain = {
   command: `crictl inspecti ${coredns} 2>/dev/null | grep -c '"/coredns"'`,
   prints: "1",
 };
-/** Prints yes if the runtime's process is that of the installed file, and younger than its configuration. */
+/**
+ * Prints yes if the runtime's process is that of the installed file, and younger than its
+ * configuration.
+ */
 const runsWhatIsThere =
   '[ "/proc/$(pgrep -ox containerd)/exe" -ef /usr/local/bin/containerd ] && [ /etc/containerd/config.toml -ot /run/containerd/containerd.sock ] && echo yes';
 const store = "ctr --namespace k8s.io images";

@@ -4,7 +4,10 @@ const node = "croft:mesh:TincNode";
 const peer = "croft:mesh:TincPeer";
 const folder = "/etc/tinc/croft";
 
-/** tinc on the hosts of a separate site, which network/mesh-migration creates: a host's node, and its peers. */
+/**
+ * tinc on the hosts of a separate site, which network/mesh-migration creates: a host's node, and
+ * its peers.
+ */
 export const tincTamperings: readonly Tampering[] = [
   {
     title: "what tinc runs when it comes up",

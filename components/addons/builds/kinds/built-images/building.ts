@@ -62,7 +62,8 @@ export async function buildOn(
 async function send(session: Session, access: HostAccess, name: string, context: Context) {
   // Imported only here: every run starts the provider, and few build.
   const { Pack } = await import("tar");
-  // Files keep their times, from which web servers derive their ETags. BuildKit's cache ignores them.
+  // Files keep their times, from which web servers derive their ETags. BuildKit's cache ignores
+  // them.
   const options = { cwd: context.folder, noDirRecurse: true, gzip: true, strict: true };
   const archive = new Pack({ ...options, filter: asSeparateFile });
   for (const { path } of [{ path: "" }, ...context.entries]) archive.add(`./${path}`);
@@ -76,7 +77,10 @@ async function send(session: Session, access: HostAccess, name: string, context:
   }
 }
 
-/** Hard links depend on the workstation, like owners. Some orders of them also make the library fail. */
+/**
+ * Hard links depend on the workstation, like owners. Some orders of them also make the library
+ * fail.
+ */
 function asSeparateFile(_: string, stat: object): true {
   Object.assign(stat, { nlink: 1 });
   return true;
@@ -94,14 +98,18 @@ async function* piecesOf(stream: AsyncIterable<Buffer>): AsyncGenerator<Buffer> 
   if (length > 0) yield Buffer.concat(held);
 }
 
-/** A `# syntax=` line that names Docker's own frontend, from any registry, among the comments that a Dockerfile begins with. */
+/**
+ * A `# syntax=` line that names Docker's own frontend, from any registry, among the comments that a
+ * Dockerfile begins with.
+ */
 const dockersSyntax =
   /^\uFEFF?(#[^\n]*\n)*?#[ \t]*syntax[ \t]*=[ \t]*(\S+\/)?docker\/dockerfile[:@\s]/i;
 
 /**
- * buildctl's options for a build. Docker's frontend is built into BuildKit. Its image would be a download that no lock file
- * pins, and that a site's mirror may lack.
- * @see frontend/dockerfile/builder/build.go of BuildKit: with `cmdline`, it looks for no other frontend
+ * buildctl's options for a build. Docker's frontend is built into BuildKit. Its image would be a
+ * download that no lock file pins, and that a site's mirror may lack.
+ * @see frontend/dockerfile/builder/build.go of BuildKit: with `cmdline`, it looks for no other
+ * frontend
  */
 export function buildOptions({ args, target }: Build, dockerfile: string): string[] {
   const isBuiltIn = dockersSyntax.test(dockerfile) && !("BUILDKIT_SYNTAX" in args);
@@ -113,7 +121,8 @@ export function buildOptions({ args, target }: Build, dockerfile: string): strin
 }
 
 /**
- * A mirror can be set only for named registries, so it is set for Docker Hub and for whatever looks like one in the text.
+ * A mirror can be set only for named registries, so it is set for Docker Hub and for whatever looks
+ * like one in the text.
  * @see BuildKit's docs/buildkitd.toml.md
  */
 export function renderRegistries(mirror: string, text: string): string {

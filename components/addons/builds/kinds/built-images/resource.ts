@@ -18,13 +18,16 @@ export interface BuiltImagesInputs {
   readonly builds: Readonly<Record<string, Build>>;
   /** URL of the registry that base images are pulled from first; "" for none. */
   readonly mirror: string;
-  /** The builders that are declared offline or stopped. In a preview, `access` says so also of one that the run switches on. */
+  /**
+   * The builders that are declared offline or stopped. In a preview, `access` says so also of one
+   * that the run switches on.
+   */
   readonly away: readonly string[];
 }
 
 /**
- * The built images of one release. Each builder builds an image unless its registry has the tag. Every worker that may run it
- * then pulls and pins it, so that a pod can move while the builder is down. Delete leaves the workers' copies to garbage
- * collection; KeptImages removes the builders'.
+ * The built images of one release. Each builder builds an image unless its registry has the tag.
+ * Every worker that may run it then pulls and pins it, so that a pod can move while the builder is
+ * down. Delete leaves the workers' copies to garbage collection; KeptImages removes the builders'.
  */
 export class BuiltImages extends kindResource<BuiltImagesInputs>("croft:builds:BuiltImages") {}

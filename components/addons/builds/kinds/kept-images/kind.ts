@@ -41,7 +41,10 @@ export const kind: Kind<KeptImagesInputs> = {
   },
 };
 
-/** @param former what stays recorded of releases that this run leaves alone, whose new tags may not have been built */
+/**
+ * @param former what stays recorded of releases that this run leaves alone, whose new tags may not
+ * have been built
+ */
 async function keep(
   session: Session,
   { access, deployed }: KeptImagesInputs,

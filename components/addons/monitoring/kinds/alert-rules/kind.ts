@@ -12,7 +12,9 @@ const specOf = ({ content }: AlertRulesInputs) => ({ content, owner: "root:root"
 const write = (session: Session, inputs: AlertRulesInputs) =>
   writeFile(session, inputs.access, inputs.path, specOf(inputs));
 
-/** promtool's errors, with each rule's place in the inventory instead of that in the rendered file. */
+/**
+ * promtool's errors, with each rule's place in the inventory instead of that in the rendered file.
+ */
 function refusalsOf(errors: string): string[] {
   const ofRules = [...errors.matchAll(/rule \d+, "(\w+)": (.*)/g)].map(
     ([, name, reason]) => `monitoring.rules.${name}: ${reason}`,

@@ -9,7 +9,7 @@ export interface AlertRulesInputs {
 }
 
 /**
- * The owner's alerting rules. Prometheus does not start with a bad one, so the host's promtool checks them first, also in
- * the preview. Delete removes the file.
+ * The owner's alerting rules. Prometheus does not start with a bad one, so the host's promtool
+ * checks them first, also in the preview. Delete removes the file.
  */
 export class AlertRules extends kindResource<AlertRulesInputs>("croft:monitoring:AlertRules") {}

@@ -14,8 +14,8 @@ export interface ConnectionsInputs {
 }
 
 /**
- * Before a running release gets its first policy, looks at its open connections. It refuses to cut off one that the inventory can
- * admit, and warns of the others. It changes nothing on any host.
+ * Before a running release gets its first policy, looks at its open connections. It refuses to cut
+ * off one that the inventory can admit, and warns of the others. It changes nothing on any host.
  */
 export class Connections extends kindResource<ConnectionsInputs>(
   "croft:network-policies:Connections",

@@ -8,9 +8,9 @@ export interface EnforcementInputs {
 }
 
 /**
- * That a node enforces NetworkPolicies. The enforcer's pod is ready whether or not its rules are in the kernel, so this reads
- * them. An update restarts what writes them. A kernel that cannot enforce is a warning, so that a site can be rehearsed on
- * it. Delete does nothing.
+ * That a node enforces NetworkPolicies. The enforcer's pod is ready whether or not its rules are in
+ * the kernel, so this reads them. An update restarts what writes them. A kernel that cannot enforce
+ * is a warning, so that a site can be rehearsed on it. Delete does nothing.
  */
 export class Enforcement extends kindResource<EnforcementInputs, "problems">(
   "croft:network-policies:Enforcement",

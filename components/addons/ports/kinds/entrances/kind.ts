@@ -122,7 +122,8 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
     ...(await addressConflicts(api, inputs)),
   ];
   if (impossible.length > 0) throw new Error(impossible.join("\n"));
-  // Services that are no longer declared are deleted first, since they may occupy a port at the address.
+  // Services that are no longer declared are deleted first, since they may occupy a port at the
+  // address.
   const former = createdFor(release, live).filter((name) => !(name in entrances));
   await remove(api, namespace, former);
   for (const { status, ...service } of renderServices(inputs, live)) {
@@ -148,7 +149,10 @@ async function open(session: Session, inputs: EntrancesInputs): Promise<void> {
     );
 }
 
-/** MetalLB never takes an address away from a Service, so waiting for one that is in use would only time out. */
+/**
+ * MetalLB never takes an address away from a Service, so waiting for one that is in use would only
+ * time out.
+ */
 async function addressConflicts(
   api: KubernetesApi,
   { release, entrances }: EntrancesInputs,

@@ -38,7 +38,8 @@ export function obstacles(declared: Declared, live: readonly Service[]): string[
 }
 
 /**
- * MetalLB lets Services with the policy Local share an address only if their selectors are identical.
+ * MetalLB lets Services with the policy Local share an address only if their selectors are
+ * identical.
  * @see MetalLB, `BackendKey` in internal/allocator/k8salloc
  */
 function selectorObstacles({ release, entrances }: Declared, live: readonly Service[]): string[] {
@@ -55,7 +56,8 @@ function selectorObstacles({ release, entrances }: Declared, live: readonly Serv
 }
 
 /**
- * With the policy Local, only a node that has both a speaker and a pod of the Service announces the address.
+ * With the policy Local, only a node that has both a speaker and a pod of the Service announces the
+ * address.
  * @param placed those of the namespace
  * @see MetalLB, `ShouldAnnounce` in speaker/layer2_controller.go
  */
@@ -122,7 +124,8 @@ export function renderServices({ release, entrances }: Declared, live: readonly 
       metadata: { name, labels: { [ownerLabel]: release }, annotations },
       spec: {
         type: "LoadBalancer",
-        // No controller knows this class, so the status is Croft's to write, and kube-proxy serves the addresses in it.
+        // No controller knows this class, so the status is Croft's to write, and kube-proxy serves
+        // the addresses in it.
         // @see kubernetes.io, "Kubernetes v1.36: Deprecation and removal of Service ExternalIPs"
         loadBalancerClass: own ? undefined : "croft.internal/nodes",
         allocateLoadBalancerNodePorts: false,

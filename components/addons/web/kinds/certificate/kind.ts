@@ -47,7 +47,10 @@ export const kind: Kind<CertificateInputs> = {
   },
 };
 
-/** Warns of the public records that the site's DNS servers would hide, since they answer for this name with addresses alone. */
+/**
+ * Warns of the public records that the site's DNS servers would hide, since they answer for this
+ * name with addresses alone.
+ */
 async function shadowWarnings({
   name,
   resolvers,

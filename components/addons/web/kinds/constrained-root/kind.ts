@@ -25,7 +25,9 @@ export const kind: Kind<ConstrainedRootInputs> = {
   async delete() {},
 };
 
-/** A root that can vouch only for TLS servers in one domain, and for no other CA. @returns it as PEM */
+/**
+ * A root that can vouch only for TLS servers in one domain, and for no other CA. @returns it as PEM
+ */
 async function issueRoot({ template, key, domain }: ConstrainedRootInputs): Promise<string> {
   const x509 = await loadX509();
   const { subjectName, publicKey, notBefore, notAfter } = new x509.X509Certificate(template);
@@ -46,8 +48,9 @@ async function issueRoot({ template, key, domain }: ConstrainedRootInputs): Prom
 const tags = { sequence: 0x30, permitted: 0xa0, excluded: 0xa1, dnsName: 0x82, ipAddress: 0x87 };
 
 /**
- * Permits the domain and the names below it. IP addresses would stay unconstrained, so all are excluded, by an address and a mask of
- * zeros for each family. The library has no class for this extension.
+ * Permits the domain and the names below it. IP addresses would stay unconstrained, so all are
+ * excluded, by an address and a mask of zeros for each family. The library has no class for this
+ * extension.
  * @see RFC 5280, section 4.2.1.10
  */
 function nameConstraints(domain: string) {

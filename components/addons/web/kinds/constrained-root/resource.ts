@@ -10,7 +10,10 @@ export interface ConstrainedRootInputs {
   readonly domain: string;
 }
 
-/** A root certificate with name constraints, which `@pulumi/tls` cannot write. It is issued once, and exists only in the state. */
+/**
+ * A root certificate with name constraints, which `@pulumi/tls` cannot write. It is issued once,
+ * and exists only in the state.
+ */
 export class ConstrainedRoot extends kindResource<ConstrainedRootInputs, never>(
   "croft:web:ConstrainedRoot",
   {},

@@ -10,8 +10,9 @@ export interface ForeignIngressesInputs {
 }
 
 /**
- * Waits until the admission policy for Ingresses is in force, which takes an API server a moment. Its creation is refused while an
- * Ingress from before the policy is public without saying so. Delete does nothing.
+ * Waits until the admission policy for Ingresses is in force, which takes an API server a moment.
+ * Its creation is refused while an Ingress from before the policy is public without saying so.
+ * Delete does nothing.
  */
 export class ForeignIngresses extends kindResource<ForeignIngressesInputs>(
   "croft:web:ForeignIngresses",

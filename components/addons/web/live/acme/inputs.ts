@@ -9,10 +9,14 @@ export interface CertificateInputs {
   readonly hostname: string;
   /** URL of the ACME server's directory. */
   readonly server: string;
-  /** "in time"; a read may also find "damaged", or "expires 2027-01-03" if its renewal has failed for long. */
+  /**
+   * "in time"; a read may also find "damaged", or "expires 2027-01-03" if its renewal has failed
+   * for long.
+   */
   readonly standing: string;
   /**
-   * The domain itself, if it is among the names and the site's DNS servers answer for it, with resolvers that see its public records.
+   * The domain itself, if it is among the names and the site's DNS servers answer for it, with
+   * resolvers that see its public records.
    * @default absent: nothing is hidden
    */
   readonly shadowed?: { readonly name: string; readonly resolvers: readonly string[] };

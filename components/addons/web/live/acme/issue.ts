@@ -36,7 +36,10 @@ export async function listCertificates(
   return answer && (answer.facts["list"] ?? "");
 }
 
-/** Requests a certificate, unless the cluster has it. A CA issues only a few for the same names in a week. */
+/**
+ * Requests a certificate, unless the cluster has it. A CA issues only a few for the same names in a
+ * week.
+ */
 export async function ensureCertificate(
   session: Session,
   wanted: WantedCertificate,

@@ -29,7 +29,10 @@ function parsed(pem: Buffer): X509Certificate | undefined {
   }
 }
 
-/** Renewal begins when a third of the lifetime is left. If only a sixth is left, something is blocking it. */
+/**
+ * Renewal begins when a third of the lifetime is left. If only a sixth is left, something is
+ * blocking it.
+ */
 function statusOf({ validFrom, validTo }: X509Certificate, now: Date): string {
   const [start, end] = [Date.parse(validFrom), Date.parse(validTo)];
   if (now.getTime() <= end - (end - start) / 6) return "in time";

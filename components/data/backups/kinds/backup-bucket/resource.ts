@@ -9,7 +9,8 @@ export interface BackupBucketInputs extends BucketKeys {
 }
 
 /**
- * A host's access to the bucket with the copy of the backups. Keys are installed only after they have worked. A read does not
- * contact the bucket, and warns if the last copy has failed or is too old. Delete keeps what is in the bucket.
+ * A host's access to the bucket with the copy of the backups. Keys are installed only after they
+ * have worked. A read does not contact the bucket, and warns if the last copy has failed or is too
+ * old. Delete keeps what is in the bucket.
  */
 export class BackupBucket extends kindResource<BackupBucketInputs>("croft:backups:BackupBucket") {}

@@ -15,7 +15,10 @@ import {
 } from "../../live/places";
 import type { HostBackupInputs } from "./resource";
 
-/** Enough for a nightly backup with few changes. A first one may hold Borg's lock for days, which no run should wait for. */
+/**
+ * Enough for a nightly backup with few changes. A first one may hold Borg's lock for days, which no
+ * run should wait for.
+ */
 const LOCK_WAIT_SECONDS = 120;
 
 const script = shellScripts(__dirname, "kind.sh", {
@@ -108,7 +111,8 @@ export const kind: Kind<HostBackupInputs> = {
   },
 
   async update(session, olds, news, changed) {
-    // Opening the repository fails while a backup runs, so it is done only if needed. A state may be older than `server`.
+    // Opening the repository fails while a backup runs, so it is done only if needed. A state may
+    // be older than `server`.
     const needsOpening =
       changed.length === 0 ||
       changed.includes("passphrase") ||
@@ -124,7 +128,10 @@ export const kind: Kind<HostBackupInputs> = {
   },
 };
 
-/** Whether the backup server lacks the disk with the repositories. The text names no client, so that it is printed once. */
+/**
+ * Whether the backup server lacks the disk with the repositories. The text names no client, so that
+ * it is printed once.
+ */
 async function diskFaults(
   reader: Reader,
   { keeper, repository }: HostBackupInputs,
@@ -137,7 +144,10 @@ async function diskFaults(
 const placeOf = ({ keeper, repository }: HostBackupInputs) =>
   keeper ? `${keeper.host}:${posix.dirname(folderAt(repository))}` : repository;
 
-/** What becomes of the existing backups if the destination changes. The text names no client of the site's own servers. */
+/**
+ * What becomes of the existing backups if the destination changes. The text names no client of the
+ * site's own servers.
+ */
 async function historyWarnings(
   reader: Reader,
   declared: HostBackupInputs,
@@ -154,7 +164,10 @@ async function historyWarnings(
   ];
 }
 
-/** Croft cannot write to an external server's authorized_keys, so it says when a line there has to change. */
+/**
+ * Croft cannot write to an external server's authorized_keys, so it says when a line there has to
+ * change.
+ */
 async function keyWarnings(
   reader: Reader,
   { access, keyOptions }: HostBackupInputs,
@@ -170,7 +183,10 @@ async function keyWarnings(
       ];
 }
 
-/** A repository that is busy or full must not keep the releases from being applied. The next preview shows this step again. */
+/**
+ * A repository that is busy or full must not keep the releases from being applied. The next preview
+ * shows this step again.
+ */
 async function keepReserve(
   session: Session,
   { keeper, repository, reserve }: HostBackupInputs,

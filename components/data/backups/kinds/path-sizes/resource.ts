@@ -18,7 +18,7 @@ export interface PathSizesInputs {
 }
 
 /**
- * Measures each `path` once, before the backups first cover it by default, and refuses a large one. One that grows afterwards
- * blocks no run. It changes nothing on any host.
+ * Measures each `path` once, before the backups first cover it by default, and refuses a large one.
+ * One that grows afterwards blocks no run. It changes nothing on any host.
  */
 export class PathSizes extends kindResource<PathSizesInputs>("croft:backups:PathSizes") {}

@@ -12,8 +12,8 @@ export interface NasExportInputs {
 }
 
 /**
- * Verifies that a NAS lets one host write to a directory as root; its rules may differ from host to host. This needs a
- * mount and a file, so only a run can refuse it. Later reads warn of problems that can be detected without writing.
- * Delete does nothing.
+ * Verifies that a NAS lets one host write to a directory as root; its rules may differ from host to
+ * host. This needs a mount and a file, so only a run can refuse it. Later reads warn of problems
+ * that can be detected without writing. Delete does nothing.
  */
 export class NasExport extends kindResource<NasExportInputs>("croft:nfs:NasExport") {}

@@ -8,7 +8,8 @@ export interface DiskLinksInputs {
 }
 
 /**
- * The symbolic links through which pods and backups find the local volumes on other disks. Without its disk, a link leads nowhere, and
- * the pod waits. Delete keeps them, so that `status` still lists the data.
+ * The symbolic links through which pods and backups find the local volumes on other disks. Without
+ * its disk, a link leads nowhere, and the pod waits. Delete keeps them, so that `status` still
+ * lists the data.
  */
 export class DiskLinks extends kindResource<DiskLinksInputs>("croft:volumes:DiskLinks") {}

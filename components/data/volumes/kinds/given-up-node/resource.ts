@@ -8,9 +8,9 @@ export interface GivenUpNodeInputs {
 }
 
 /**
- * The `out-of-service` taint, which tells Kubernetes that a node is off and not merely unreachable. Without it, a
- * StatefulSet waits for ever for its pod there, since a second one could write to the same volume. Delete removes the
- * taint. A site with Ceph has a FencedNode instead.
+ * The `out-of-service` taint, which tells Kubernetes that a node is off and not merely unreachable.
+ * Without it, a StatefulSet waits for ever for its pod there, since a second one could write to the
+ * same volume. Delete removes the taint. A site with Ceph has a FencedNode instead.
  *
  * @see kubernetes.io, "Node Shutdowns", section "Non-graceful node shutdown handling"
  */

@@ -12,7 +12,8 @@ export interface LocalVolumesInputs {
 }
 
 /**
- * The folders of the local volumes. It creates one only when the volume is new on its host. A pod does not start without its
- * folder, so one that has disappeared is reported, and is not replaced by an empty one. Delete keeps the data.
+ * The folders of the local volumes. It creates one only when the volume is new on its host. A pod
+ * does not start without its folder, so one that has disappeared is reported, and is not replaced
+ * by an empty one. Delete keeps the data.
  */
 export class LocalVolumes extends kindResource<LocalVolumesInputs>("croft:volumes:LocalVolumes") {}

@@ -12,7 +12,8 @@ export interface VolumesPlaceInputs {
 }
 
 /**
- * Where the volumes are. Croft moves no data, so it refuses a new location while claims use another one, or a node has
- * volumes on its own disk: their containers would find empty folders. It changes nothing on any host.
+ * Where the volumes are. Croft moves no data, so it refuses a new location while claims use another
+ * one, or a node has volumes on its own disk: their containers would find empty folders. It changes
+ * nothing on any host.
  */
 export class VolumesPlace extends kindResource<VolumesPlaceInputs>("croft:volumes:VolumesPlace") {}

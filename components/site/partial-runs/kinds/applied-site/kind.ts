@@ -31,8 +31,9 @@ const answers = (kubeconfig: string) =>
   );
 
 /**
- * Pulumi's kubernetes plugin skips its objects if the API was unavailable when the run began, unless it gets another kubeconfig. This
- * resource is checked after the repair. In a preview the API is still down, so that passes.
+ * Pulumi's kubernetes plugin skips its objects if the API was unavailable when the run began,
+ * unless it gets another kubeconfig. This resource is checked after the repair. In a preview the
+ * API is still down, so that passes.
  */
 async function afterOutage(
   applied: AppliedSiteInputs,

@@ -5,7 +5,10 @@ import { SimulatedBorg } from "./simulated-borg";
 import { type Actor, type Call, frozen } from "./simulated-host";
 import { type Images, SimulatedSite } from "./simulated-site";
 
-/** In the order in which a user would run them again, each with about how many commands it runs, and how many of those can stall. */
+/**
+ * In the order in which a user would run them again, each with about how many commands it runs, and
+ * how many of those can stall.
+ */
 const lengths = {
   rollback: [80, 14],
   move: [62, 4],
@@ -28,7 +31,10 @@ const changing =
   /^(kubectl patch|curl (PATCH|DELETE)|borg (create|rename|delete|extract|prune)|mv|pulumi helm)/;
 const stalling = /^(borg|mv|df) /;
 
-/** All that an operation may fail with: its fault, a bad version, and refusals that say what to do first. */
+/**
+ * All that an operation may fail with: its fault, a bad version, and refusals that say what to do
+ * first.
+ */
 const expectedErrors = [
   /\bkilled\b|has made no progress/,
   /Helm has timed out|it is not ready/,
@@ -36,7 +42,10 @@ const expectedErrors = [
   /^a move is unfinished/,
 ];
 
-/** An application that writes rows to two volumes whenever it runs, the operations on it, and the rules that they must keep. */
+/**
+ * An application that writes rows to two volumes whenever it runs, the operations on it, and the
+ * rules that they must keep.
+ */
 export class Sequence {
   private readonly site = new SimulatedSite({
     ...{
@@ -54,7 +63,10 @@ export class Sequence {
   private readonly acknowledged: string[] = [];
   private unit: { actor: Actor; ended: Promise<unknown> } | undefined;
   private version = 1;
-  /** The last versions that have passed their check or were rolled back to, and where a rollback goes from them. */
+  /**
+   * The last versions that have passed their check or were rolled back to, and where a rollback
+   * goes from them.
+   */
   private worked = this.cluster.images;
   private workedBefore = this.cluster.images;
   /** The migrations that have begun since. */

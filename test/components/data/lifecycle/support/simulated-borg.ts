@@ -9,7 +9,10 @@ interface Archive {
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** The commands of Borg that the lifecycle uses, on flat folders of text files. The real one takes too long for hundreds of operations. */
+/**
+ * The commands of Borg that the lifecycle uses, on flat folders of text files. The real one takes
+ * too long for hundreds of operations.
+ */
 export class SimulatedBorg {
   archives: Archive[] = [];
 

@@ -19,8 +19,9 @@ export interface SimulatedRevision {
 }
 
 /**
- * What `kubectl` answers about the release `page` in the namespace `web`: one Deployment, whose pod starts and ends at once. Leases
- * are written conditionally, as "Updates to existing resources" in Kubernetes' API concepts describes.
+ * What `kubectl` answers about the release `page` in the namespace `web`: one Deployment, whose pod
+ * starts and ends at once. Leases are written conditionally, as "Updates to existing resources" in
+ * Kubernetes' API concepts describes.
  */
 export class SimulatedCluster {
   replicas = 2;
@@ -34,7 +35,10 @@ export class SimulatedCluster {
   secrets: object[] = [];
   exitCode = 0;
   livenessProbe: object | undefined;
-  /** The `path` that a pod of another release writes to. That pod takes the place of this release's in containerd. */
+  /**
+   * The `path` that a pod of another release writes to. That pod takes the place of this release's
+   * in containerd.
+   */
   sharedPath: string | undefined;
   lease: StoredLease | undefined;
   record: object | undefined;

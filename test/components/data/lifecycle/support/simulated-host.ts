@@ -39,7 +39,10 @@ const shim = `answer=$({ printf '%s\\0' "$ACTOR" "$(pwd)" "\${0##*/}" "$@"; case
   ${realPath} curl -qsS --noproxy '*' --unix-socket "$host/socket" --data-binary @- http://test/) || exit
 eval "$answer"`;
 
-/** containerd with the one container of the pod. The file `task` has its state, and `pauses` a line for each pause. */
+/**
+ * containerd with the one container of the pod. The file `task` has its state, and `pauses` a line
+ * for each pause.
+ */
 const ctr = `case $4 in
   list) echo "TASK PID STATUS"; echo "container-1 1 $(cat "$host/task")" ;;
   ps) echo "PID INFO" ;;
@@ -54,7 +57,10 @@ const bundle = {
   },
 };
 
-/** What a node finds outside volumes is in the file `inspected`, as "NAMESPACE POD CONTAINER EMPTY_VOLUME MIB FOLDER". */
+/**
+ * What a node finds outside volumes is in the file `inspected`, as "NAMESPACE POD CONTAINER
+ * EMPTY_VOLUME MIB FOLDER".
+ */
 const findUnkept = (root: string) =>
   `awk -F '\\t' '{ printf "{\\"pod\\": \\"%s\\", \\"problem\\": \\"%s has written %s MiB to %s\\"}\\n", $2, $3, $5, $6 }' ${root}/inspected`;
 

@@ -34,7 +34,10 @@ const valuesOf = ({ db, migrate }: Images) => ({
   pods: { db: { replicas: 2, programs: { db: { image: db }, migrate: { image: migrate } } } },
 });
 
-/** The real commands and the real steps of `pulumi up` on a SimulatedHost. Pulumi's engine and Helm are simulated. */
+/**
+ * The real commands and the real steps of `pulumi up` on a SimulatedHost. Pulumi's engine and Helm
+ * are simulated.
+ */
 export class SimulatedSite extends SimulatedHost {
   private stackLock: Actor | undefined;
 

@@ -1,6 +1,9 @@
 import { borgSite } from "./borg-site";
 
-/** A release with a `stopped` volume, a `live` one and a `stopped` path. @param fill runs in each, before the backup */
+/**
+ * A release with a `stopped` volume, a `live` one and a `stopped` path.
+ * @param fill runs in each, before the backup
+ */
 export async function threeKinds(fill: string, before = ":") {
   const all = await borgSite({}, (root) => ({ files: "live", [`${root}/films`]: "stopped" }));
   const { site, sh, cluster } = all;

@@ -3,8 +3,8 @@ import { row } from "../../tampering";
 export const nodes = ["node1", "node2", "node3"];
 
 /**
- * A shell text with commands for Ceph. Hosts have no `ceph` of their own: it comes with the container that the daemons
- * use.
+ * A shell text with commands for Ceph. Hosts have no `ceph` of their own: it comes with the
+ * container that the daemons use.
  */
 export const ceph = (...commands: readonly string[]) =>
   `timeout 120 cephadm shell -- bash -ec '${commands.join(" && ")}' >/dev/null 2>&1`;
@@ -19,7 +19,10 @@ export const unitsLike = (pattern: string) =>
 /** A shell text that stops a host's daemons. @param pattern of their units' names */
 export const stopUnits = (pattern: string) => `systemctl stop ${unitsLike(pattern)}`;
 
-/** A shell text that stops a host's daemons, and keeps them from being started. @param pattern of their units' names */
+/**
+ * A shell text that stops a host's daemons, and keeps them from being started.
+ * @param pattern of their units' names
+ */
 export const maskUnits = (pattern: string) =>
   `systemctl --quiet mask --now ${unitsLike(pattern)}; sleep 3`;
 

@@ -13,10 +13,15 @@ import {
 const managersAgain =
   'sleep 10; until ceph mgr dump -f json | grep -q "available.:true.*standbys.:.{"; do sleep 2; done';
 
-/** If the monitor that a stopping daemon has notified is gone, the next one considers the daemon alive for a while. */
+/**
+ * If the monitor that a stopping daemon has notified is gone, the next one considers the daemon
+ * alive for a while.
+ */
 const monitor = "a monitor";
 
-/** The cluster as its monitors and its orchestrator know it: options, keys, services, flags, health. */
+/**
+ * The cluster as its monitors and its orchestrator know it: options, keys, services, flags, health.
+ */
 export const cephClusterTamperings: readonly Tampering[] = [
   {
     title: "an option of the cluster",
@@ -77,7 +82,8 @@ export const cephClusterTamperings: readonly Tampering[] = [
   {
     title: "a daemon of a service masked",
     host: "node2",
-    // The monitors miss a standby only after it has been silent for 15 seconds (`mds_beacon_grace`).
+    // The monitors miss a standby only after it has been silent for 15 seconds
+    // (`mds_beacon_grace`).
     command: `${maskUnits("ceph-*@mds.home.*")}; sleep 15`,
     rows: [
       row("croft:storage:CephService", "storage-mds.home", "hosts[1]"),
@@ -153,7 +159,8 @@ export const cephClusterTamperings: readonly Tampering[] = [
   {
     title: "monitors that are no majority",
     host: "workstation",
-    // The remaining monitor needs some seconds to notice, and the metadata servers some more until they stop answering.
+    // The remaining monitor needs some seconds to notice, and the metadata servers some more until
+    // they stop answering.
     command: `${onHosts(["node2", "node3"], stopUnits("ceph-*@mon.*").replaceAll("'", '"'))} && sleep 45`,
     rows: [row(cluster, "storage", "serving"), ...everyMount],
     alone: "nobody answers for the cluster",
@@ -197,8 +204,8 @@ export const cephClusterTamperings: readonly Tampering[] = [
   {
     title: "a cluster in error",
     host: "node1",
-    // A disk would refuse writes before it counts as nearly full. Ceph reports that as an error, and nothing else
-    // changes.
+    // A disk would refuse writes before it counts as nearly full. Ceph reports that as an error,
+    // and nothing else changes.
     command: ceph("ceph osd set-nearfull-ratio 0.97"),
     rows: [row("croft:storage:CephHealth", "storage", "status")],
     alone: "its gate opens only when the cluster is well",

@@ -44,7 +44,8 @@ export const filesystemTamperings: readonly Tampering[] = [
   {
     title: "a filesystem under another name, from which its clients are shut out",
     host: "node1",
-    // Evicts the clients now. By themselves, the servers do so at a client's next request, maybe after the preview.
+    // Evicts the clients now. By themselves, the servers do so at a client's next request, maybe
+    // after the preview.
     command: ceph(
       "ceph tell mds.home:0 session evict auth_name=home",
       "ceph fs fail home",

@@ -4,7 +4,8 @@ import { storageHostTamperings } from "./hosts";
 import { osdTamperings } from "./osds";
 
 /**
- * Ceph: what its hosts have, the cluster as its monitors and its orchestrator know it, its OSDs, and the filesystem.
+ * Ceph: what its hosts have, the cluster as its monitors and its orchestrator know it, its OSDs,
+ * and the filesystem.
  */
 export const storageTamperings = [
   ...storageHostTamperings,
