@@ -2,7 +2,8 @@ import type { ContainerConfig } from "../../components/releases/schema/container
 import type { Member } from "./members";
 import { type Note, shortList } from "./notes";
 
-/* Docker resolves names that a cluster does not. Variables are corrected, and every other use is reported. */
+// Docker resolves names that a cluster does not. Variables are corrected, and every other use is
+// reported.
 
 /** The containers, keyed by the other names that they had in Docker. */
 export type Aliases = ReadonlyMap<string, Member>;

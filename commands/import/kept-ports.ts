@@ -13,7 +13,8 @@ import { publishedBy, releaseAt } from "./ports";
 import { routesOf } from "./routes";
 import { mayBeHttp, routedPorts } from "./web-app";
 
-/* An application may know its address from anywhere, even from its database. At its old port, it keeps working. */
+// An application may know its address from anywhere, even from its database. At its old port, it
+// keeps working.
 
 export interface KeptArgs {
   readonly members: readonly Member[];

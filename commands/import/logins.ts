@@ -2,7 +2,8 @@ import type { Site } from "../../inventory/site";
 import type { Variables } from "./environment";
 import { type Member, slug } from "./members";
 
-/* Some applications take the user's name from a header that their proxy sets. Whoever else may send it can log in as anyone. */
+// Some applications take the user's name from a header that their proxy sets. Whoever else may send
+// it can log in as anyone.
 
 const feature =
   /(^|-)(auth-proxy|reverse-?proxy-?(auth(entication)?|whitelist)|proxy-auth-(header|enabled|trusted)|remote-(user|auth)|header-auth|auth-trusted-\w+-header|extauth|forward-?auth)(-|$)/;

@@ -4,7 +4,8 @@ import { aliasesOf, hostPattern } from "./docker-names";
 import { type Member, slug } from "./members";
 import { routesOf } from "./routes";
 
-/* Compose has no field for a service that ends. Unless another waits for that, only its name and restart policy show it. */
+// Compose has no field for a service that ends. Unless another waits for that, only its name and
+// restart policy show it.
 
 const jobName =
   /(^|-)(init(db|iali[sz]er?)?|migrat(e|ions?|or)|setup|seed(er)?|bootstrap|prepare|configur(e|ator)|install(er)?|create(db|buckets?)?|chown|chmod|permissions|collectstatic)(-|$)/;

@@ -6,7 +6,8 @@ import { imageName, type Member, slug } from "./members";
 import { publishedBy } from "./ports";
 import { routesOf } from "./routes";
 
-/* The variables that tell an application its own URL. Their names are only a convention, so they are reported, not changed. */
+// The variables that tell an application its own URL. Their names are only a convention, so they
+// are reported, not changed.
 
 export interface UrlArgs {
   readonly release: string;

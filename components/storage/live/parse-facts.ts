@@ -2,7 +2,8 @@ import { parseAllDocuments } from "yaml";
 import { above, domainOf, placeOf, ROOT, type RuleFacts } from "./crush";
 import type { ClusterFacts, FilesystemFacts, OrchestratorFacts, OsdFacts } from "./facts";
 
-/* eslint-disable @typescript-eslint/no-explicit-any -- Ceph's own documents, read field by field below */
+// Ceph's own documents are read field by field below.
+/* eslint-disable @typescript-eslint/no-explicit-any */
 
 /** @throws Error if the text is not what session.py prints. */
 export function parseFacts(text: string): ClusterFacts {
