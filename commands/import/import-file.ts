@@ -1,12 +1,13 @@
 import { basename, dirname, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
+import { freePorts } from "../../components/addons/ports/validate";
 import { layers } from "../../components/layers";
 import { fullName } from "../../components/releases/secrets/secrets";
 import type { Edit } from "../../inventory/edit";
 import { isMapping } from "../../inventory/is-mapping";
 import { textsOf } from "../../inventory/load";
 import { printable } from "../../inventory/one-line";
-import { examine, readSite, type Texts } from "../../inventory/read";
+import { examine, readSite, siteWithoutHostKeys, type Texts } from "../../inventory/read";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import { editInventory, withEdits } from "../edit-inventory";
@@ -77,8 +78,6 @@ export function convert(
     throw new UsageError(
       `${inventory.file} already has ${release} in \`web.pages\`; remove it there, or add --release with another name`,
     );
-  const withRelease = (config: object) => withEdits(texts, [[["releases", release], config]]);
-  const faultsWith = (config: object) => examine(layers, withRelease(config)).faults;
   const plan = planImport({
     release,
     prefix: project.name || folder.toLowerCase().replace(/[^\w-]/g, ""),
@@ -86,20 +85,17 @@ export function convert(
     folder: relative(root, dirname(file)),
     site,
     old,
-    // The inventory's validation already knows which ports are taken.
-    isFree: (port) =>
-      !faultsWith({ image: "any:1", ports: [port], expose: { port, from: "home" } }).some(
-        ({ path }) => path.includes(".expose"),
-      ),
+    isFree: freePorts(examine(layers, texts).draft, layers),
   });
-  const faults = faultsWith(renderRelease(plan)).map(({ path, reason }) => `${path}: ${reason}`);
+  const result = examine(layers, withEdits(texts, [[["releases", release], renderRelease(plan)]]));
+  const faults = result.faults.map(({ path, reason }) => `${path}: ${reason}`);
   if (faults.length > 0)
     throw new UsageError(
       [`With ${file}, ${inventory.file} would be refused; nothing was changed.`, ...faults].join(
         "\n  ",
       ),
     );
-  const after = readSite(layers, withRelease(renderRelease(plan)));
+  const after = siteWithoutHostKeys(result);
   const isBackedUp = after.backups?.releases?.some(({ name }) => name === release) === true;
   const domain = site.web?.domain;
   const fates = renderFates(plan, after, old);

@@ -90,7 +90,8 @@ function guessedPages(args: PagesArgs): Page[] {
   if (site.web === undefined) return [];
   const { domain } = site.web;
   const pages: Page[] = [];
-  for (const [index, { member, port }] of candidatesOf(args).entries()) {
+  const candidates = candidatesOf(args);
+  for (const [index, { member, port }] of candidates.entries()) {
     const label = ownUrls(member, args)
       .map(({ host }) => host.split(/\.(.*)/))
       .find(([first = "", rest]) => rest === domain && first === slug(first))?.[0];
@@ -107,7 +108,7 @@ function guessedPages(args: PagesArgs): Page[] {
   const others = args.members.flatMap(({ name, service }) =>
     [
       ...publishedBy(service),
-      ...candidatesOf(args).flatMap(({ member, port }) => (member.name === name ? port : [])),
+      ...candidates.flatMap(({ member, port }) => (member.name === name ? port : [])),
     ]
       .filter(
         ({ target, udp }) =>
@@ -126,13 +127,14 @@ function guessedPages(args: PagesArgs): Page[] {
 /** The ports that may be a web app, the likeliest first. */
 function candidatesOf(args: PagesArgs): { member: Member; port: Port }[] {
   const { release, members, project } = args;
+  const urls = members.flatMap((member) => ownUrls(member, args));
   const candidates = members.flatMap((member) => {
     const { networks = {}, expose = [] } = member.service;
     // An external network is how a reverse proxy reaches it.
     const proxied = Object.keys(networks).some((name) => project.file.networks?.[name]?.external);
     const all = [...publishedBy(member.service), ...(proxied ? expose : [])];
     const pod = members.filter((candidate) => candidate.pod === member.name);
-    const urls = members.flatMap((member) => ownUrls(member, args));
+    const isAllHttp = all.every(mayBeHttp);
     return all.filter(mayBeHttp).map((port) => {
       const merits = [
         !port.local,
@@ -141,7 +143,7 @@ function candidatesOf(args: PagesArgs): { member: Member; port: Port }[] {
         !assisting.test(member.service.image ?? ""),
         urls.some((url) => url.port && url.port === port.published),
         port.target === 80,
-        all.every(mayBeHttp),
+        isAllHttp,
       ];
       // Each merit outweighs all those after it.
       return { member, port, rank: parseInt(merits.map(Number).join(""), 2) };

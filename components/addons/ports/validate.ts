@@ -35,28 +35,59 @@ export function portsListeners(draft: Draft, host: DraftHost): Listener[] {
   });
 }
 
-export function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
-  const { inventory } = draft;
-  const all = allPorts(draft);
+/** Who has which port, so that each of thousands is looked up at once. */
+interface PortUsers {
+  /** The first entry with this port. */
+  readonly byPort: ReadonlyMap<number, ExposedPort>;
+  readonly byNodePort: ReadonlyMap<number | undefined, ExposedPort>;
+  /** The daemons of the other layers, by the name of their host. */
+  readonly listeners: ReadonlyMap<string, readonly Listener[]>;
+}
+
+function portUsers(
+  draft: Draft,
+  layers: readonly InventoryLayer[],
+  all: readonly ExposedPort[],
+): PortUsers {
   const others = layers.filter(({ listeners }) => listeners !== portsListeners);
+  const lastFirst = all.toReversed();
+  return {
+    byPort: new Map(lastFirst.map((exposed) => [exposed.port, exposed])),
+    byNodePort: new Map(lastFirst.map((exposed) => [exposed.nodePort, exposed])),
+    listeners: new Map(draft.hosts.map((host) => [host.name, allListeners(draft, others, host)])),
+  };
+}
+
+export function portsFindings(draft: Draft, { layers }: ValidationContext): Finding[] {
+  const all = allPorts(draft);
+  const users = portUsers(draft, layers, all);
   return [
-    ...all.flatMap((exposed, index): Finding[] => {
+    ...all.flatMap((exposed): Finding[] => {
       const { entry, path, field } = exposed;
-      if ("web" in inventory && isWebPort(entry.port!))
+      if ("web" in draft.inventory && isWebPort(entry.port!))
         return field === "port" ? [besideWeb(draft, exposed)] : [];
-      const before = all.slice(0, index);
       const reason =
-        tlsReason(draft, exposed, before) ??
-        usedReason(exposed, before, all) ??
-        takenReason(draft, others, exposed);
+        tlsReason(draft, exposed, users) ??
+        usedReason(exposed, users) ??
+        takenReason(draft, exposed, users);
       return [
         ...(reason === undefined ? [] : [{ path: [...path, field], reason }]),
-        ...nodePortFindings(exposed, before),
+        ...nodePortFindings(exposed, users),
       ];
     }),
     ...deadEndFindings(draft),
     ...policyFindings(draft),
   ];
+}
+
+/** @returns whether a further release could expose a port to the home */
+export function freePorts(draft: Draft, layers: readonly InventoryLayer[]) {
+  const users = portUsers(draft, layers, allPorts(draft));
+  return (port: number): boolean => {
+    if ("web" in draft.inventory && isWebPort(port)) return false;
+    const exposed = exposedPorts("", { expose: { port, from: "home" } })[0]!;
+    return (usedReason(exposed, users) ?? takenReason(draft, exposed, users)) === undefined;
+  };
 }
 
 function besideWeb({ inventory }: Draft, { release, service, path }: ExposedPort): Finding {
@@ -78,15 +109,11 @@ function portAdvice({ port, nodePort, entry }: ExposedPort): string {
     : "write another";
 }
 
-function tlsReason(
-  draft: Draft,
-  exposed: ExposedPort,
-  before: readonly ExposedPort[],
-): string | undefined {
+function tlsReason(draft: Draft, exposed: ExposedPort, { byPort }: PortUsers): string | undefined {
   const { entry, field, port } = exposed;
   if (field === "tlsNodePort") {
     if (entry.port === 80) return undefined;
-    const mayMove = entry.port === 443 && !before.some((other) => other.port === 80);
+    const mayMove = entry.port === 443 && (byPort.get(80)?.entry ?? entry) === entry;
     return `is for port 443 beside port 80; ${mayMove ? "write port: 80, or " : ""}remove this`;
   }
   const plain = port === 443 ? plainTwin(draft, exposed) : undefined;
@@ -115,15 +142,9 @@ function plainTwin(draft: Draft, own: ExposedPort): string | undefined {
   )?.release;
 }
 
-function usedReason(
-  exposed: ExposedPort,
-  before: readonly ExposedPort[],
-  all: readonly ExposedPort[],
-): string | undefined {
+function usedReason(exposed: ExposedPort, { byPort, byNodePort }: PortUsers): string | undefined {
   const { port, release } = exposed;
-  const other =
-    before.find((candidate) => candidate.port === port) ??
-    all.find((other) => other !== exposed && other.nodePort === port);
+  const other = [byPort.get(port), byNodePort.get(port)].find((user) => user && user !== exposed);
   if (other === undefined) return undefined;
   const advice = isWebPort(port) && other.release !== release ? pagesAdvice : portAdvice(exposed);
   return `${port} is already used by releases.${other.release}; ${advice}`;
@@ -131,16 +152,17 @@ function usedReason(
 
 function takenReason(
   draft: Draft,
-  layers: readonly InventoryLayer[],
   exposed: ExposedPort,
+  { listeners }: PortUsers,
 ): string | undefined {
   const { port } = exposed;
   if (isWebPort(port)) return undefined;
   for (const host of listeningHosts(draft, exposed)) {
     const who =
-      allListeners(draft, layers, host).find(
-        (listener) => listener.protocol === "tcp" && listener.port === port,
-      )?.who ?? userInMesh(draft, host, port);
+      listeners
+        .get(host.name)!
+        .find((listener) => listener.protocol === "tcp" && listener.port === port)?.who ??
+      userInMesh(draft, host, port);
     if (who !== undefined)
       return `${port} is taken by ${who} on ${host.name}; ${portAdvice(exposed)}`;
   }
@@ -164,10 +186,8 @@ function userInMesh({ inventory }: Draft, { roles }: DraftHost, port: number): s
   return inventory.monitoring !== undefined && isMonitoringPort ? "monitoring" : undefined;
 }
 
-function nodePortFindings(
-  { nodePort, entry, path, field }: ExposedPort,
-  before: readonly ExposedPort[],
-): Finding[] {
+function nodePortFindings(exposed: ExposedPort, { byNodePort }: PortUsers): Finding[] {
+  const { nodePort, entry, path, field } = exposed;
   if (nodePort === undefined) return [];
   const findings: Finding[] = (["service", "servicePort"] as const)
     .filter((key) => field === "port" && entry[key] !== undefined)
@@ -175,8 +195,8 @@ function nodePortFindings(
       path: [...path, key],
       reason: "has no effect with `nodePort`, which already selects a Service; remove this",
     }));
-  const other = before.find((port) => port.nodePort === nodePort);
-  if (other !== undefined)
+  const other = byNodePort.get(nodePort)!;
+  if (other !== exposed)
     findings.push({
       path: [...path, field === "port" ? "nodePort" : field],
       reason: `${nodePort} is already used by releases.${other.release}; write another`,
