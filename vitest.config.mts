@@ -32,11 +32,13 @@ const mocking = containing(/\bvi\.mock\(/).filter((file) => runnable.includes(fi
 
 /** A worker for each core, where the default leaves one free. */
 const onWorkstation = {
-  pool: "forks",
+  pool: "forks" as const,
   maxWorkers: "100%",
+  // Pulumi's mocks make so many short-lived objects that collecting them took a fifth of the time.
+  execArgv: ["--max-semi-space-size=64"],
   testTimeout: 120_000,
   hookTimeout: 120_000,
-} as const;
+};
 
 /** package.json maps these imports to the build, and tests run the sources. */
 const resolve = { alias: [{ find: /^#(.*)/, replacement: `${import.meta.dirname}/$1.ts` }] };

@@ -13,7 +13,11 @@ import type { Session } from "#provider/kind";
 import { HostSession } from "#provider/ssh/host-session";
 import { Pool } from "#provider/ssh/pool";
 import { Probes } from "#provider/ssh/probes";
-import { stepAnswer, stepOf } from "../../components/data/lifecycle/support/step-answers";
+import {
+  probeAnswer,
+  stepAnswer,
+  stepOf,
+} from "../../components/data/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
 import { has } from "../../support/prerequisites";
@@ -95,7 +99,7 @@ describe.runIf(has("sshd"))("copying", () => {
     const session: Session = {
       signal: real.signal,
       progress() {},
-      probe: async () => stepAnswer(),
+      probe: async (_access, script) => probeAnswer(script),
       async run(access, script, options) {
         const step = stepOf(script, options);
         if (step === undefined) return real.run(access, script, options);

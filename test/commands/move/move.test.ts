@@ -12,7 +12,11 @@ import type { Session } from "#provider/kind";
 import { HostSession } from "#provider/ssh/host-session";
 import { Pool } from "#provider/ssh/pool";
 import { Probes } from "#provider/ssh/probes";
-import { stepAnswer, stepOf } from "../../components/data/lifecycle/support/step-answers";
+import {
+  probeAnswer,
+  stepAnswer,
+  stepOf,
+} from "../../components/data/lifecycle/support/step-answers";
 import { Sshd } from "../../provider/support/sshd";
 import { afterFile } from "../../support/cleanup";
 import { has } from "../../support/prerequisites";
@@ -97,7 +101,7 @@ describe.runIf(has("sshd"))("a move", { timeout: 240_000 }, () => {
       signal: real.signal,
       progress() {},
       probe: async (access, script) =>
-        script.vars?.["directory"] ? real.probe(access, script) : stepAnswer(),
+        script.vars?.["directory"] ? real.probe(access, script) : probeAnswer(script),
       async run(access, script, options) {
         const step = stepOf(script, options);
         await before(step ?? /(\w+)\n\n\) /.exec(script.text)![1]!);

@@ -5,7 +5,11 @@
 import { expect, test } from "vitest";
 import { restart } from "#commands/restart/command";
 import type { Session } from "#provider/kind";
-import { stepAnswer, stepOf } from "../../components/data/lifecycle/support/step-answers";
+import {
+  probeAnswer,
+  stepAnswer,
+  stepOf,
+} from "../../components/data/lifecycle/support/step-answers";
 import { nodes, smallSite } from "../../support/site";
 
 async function restarting(answers: Record<string, unknown>, unkept = "") {
@@ -14,9 +18,9 @@ async function restarting(answers: Record<string, unknown>, unkept = "") {
   const session: Session = {
     signal: new AbortController().signal,
     progress() {},
-    probe: async (_access, { vars }) => ({
-      ...stepAnswer(),
-      ...(vars?.["request"] && { stdout: unkept }),
+    probe: async (_access, script) => ({
+      ...probeAnswer(script),
+      ...(script.vars?.["request"] && { stdout: unkept }),
     }),
     async run(_access, script, options) {
       const step = stepOf(script, options)!;

@@ -1,5 +1,6 @@
 import type { StepRequest } from "#components/data/lifecycle/steps";
 import type { Answer, RunOptions, Script } from "#provider/kind";
+import { answerOverSsh } from "#test/components/kubernetes/canned-api";
 
 /** The step of the Python package that a script runs, if it does. */
 export const stepOf = ({ text }: Script, options?: RunOptions) =>
@@ -16,7 +17,10 @@ export function stepAnswer(
     await_ready: [],
     stop: true,
   };
-  // Without a step, it may be a request to the API, which then finds nothing.
-  const stdout = step ? JSON.stringify(results[step] ?? null) : "\n404";
+  const stdout = step ? JSON.stringify(results[step] ?? null) : "";
   return { code: 0, stdout, stderr: "", facts: { member: "yes", ready: "yes" } };
 }
+
+/** The same for a probe. The API has no object. */
+export const probeAnswer = (script: Script): Answer =>
+  answerOverSsh(() => undefined, script) ?? stepAnswer();
