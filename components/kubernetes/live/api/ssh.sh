@@ -7,11 +7,12 @@ request_api() {
   own_server
   [ -n "$(member)" ] || exit $NO_MEMBER
   scratch
-  umask 077
+  # The probes of one round trip share that folder, and run at the same time.
+  client=$(mktemp "$tmp/client.XXXXXX")
   for part in certificate key; do
     sed -n "s/^ *client-$part-data: //p" "$etc/admin.conf" | base64 -d
-  done >"$tmp/client.pem"
-  set -- --cacert "$etc/pki/ca.crt" --cert "$tmp/client.pem" -H "Accept: $accept" -w '\n%{http_code}'
+  done >"$client"
+  set -- --cacert "$etc/pki/ca.crt" --cert "$client" -H "Accept: $accept" -w '\n%{http_code}'
   [ -z "$type" ] || set -- "$@" -H "Content-Type: $type" --data-binary @-
   curl -q -sS --globoff --noproxy '*' --max-time "$seconds" "$@" -X "$method" "https://$server$path"
 }
