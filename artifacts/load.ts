@@ -1,7 +1,7 @@
-import { RunError } from "@pulumi/pulumi/errors";
 import type { Site } from "../inventory/site";
 import { command } from "../inventory/suggest";
 import { readText, TextFileError } from "../inventory/text-file";
+import { UsageError } from "../inventory/usage-error";
 import { catalogue } from "./catalogue";
 import { parseLock } from "./lock";
 import type { ArtifactSources } from "./resolve";
@@ -10,7 +10,7 @@ import { versionsOf } from "./stated";
 /**
  * Everything that a site's hosts may download, with the hashes from its lock file.
  *
- * @throws RunError (no stack trace is printed) naming the lock file and all its faults
+ * @throws UsageError naming the lock file and all its faults
  */
 export function loadArtifacts(site: Site): ArtifactSources {
   const { lock: file, mirror } = site.artifacts;
@@ -18,7 +18,7 @@ export function loadArtifacts(site: Site): ArtifactSources {
   const { rows: lock, faults } = parseLock(readLock(file));
   if (faults.length > 0) {
     const lines = faults.map(({ path, reason }) => `  ${file} ${path}: ${reason}`);
-    throw new RunError(["the artifact lock file has faults:", ...lines].join("\n"));
+    throw new UsageError(["the artifact lock file has faults:", ...lines].join("\n"));
   }
   return { catalogue: rows, lock, mirror };
 }
@@ -27,8 +27,8 @@ function readLock(file: string): string {
   try {
     return readText(file);
   } catch (error) {
-    if (error instanceof TextFileError) throw new RunError(error.message);
-    throw new RunError(unreadableLock(file, (error as NodeJS.ErrnoException).code));
+    if (error instanceof TextFileError) throw new UsageError(error.message);
+    throw new UsageError(unreadableLock(file, (error as NodeJS.ErrnoException).code));
   }
 }
 

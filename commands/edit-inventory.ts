@@ -4,7 +4,7 @@ import { type Edit, rewrite } from "../inventory/edit";
 import { type Edited, withOwnValues } from "../inventory/include/edits";
 import { noIncludes, type Texts } from "../inventory/read";
 import type { CommandContext } from "./run";
-import { ownTextsOf } from "./site";
+import { ownTextsOf } from "./stack-site";
 
 export const editedInventory = (
   { inventory, readIncluded = noIncludes }: Texts,

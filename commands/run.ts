@@ -1,5 +1,4 @@
 import { createInterface, type Interface } from "node:readline/promises";
-import { InventoryError } from "../inventory/inventory-error";
 import { projectFolder } from "../inventory/project";
 import { UsageError } from "./command-line";
 
@@ -63,8 +62,7 @@ export async function runCommand<Args>(
     return typeof result === "number" ? result : Number(!result);
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    const plain = error instanceof UsageError || error instanceof InventoryError;
-    process.stderr.write(plain ? `${message}\n` : `${name}: ${message}\n`);
+    process.stderr.write(error instanceof UsageError ? `${message}\n` : `${name}: ${message}\n`);
     if (args === undefined) process.stderr.write(`\n${command.usage}\n`);
     return 1;
   } finally {

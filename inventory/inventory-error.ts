@@ -1,11 +1,8 @@
-import { RunError } from "@pulumi/pulumi/errors";
 import { type Fault, renderFault } from "./fault";
+import { UsageError } from "./usage-error";
 
-/**
- * All faults of an inventory. It is a `RunError`, so that Pulumi prints the message without a stack
- * trace: the user has to correct a YAML file, not the Pulumi program.
- */
-export class InventoryError extends RunError {
+/** All faults of an inventory. */
+export class InventoryError extends UsageError {
   readonly faults: readonly Fault[];
 
   /** @param faults at least one, in reading order */

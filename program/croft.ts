@@ -1,3 +1,5 @@
 #!/usr/bin/env node
 // Installed projects link `node_modules/.bin/croft` to this file.
-import "../commands/main";
+import { fromBundle } from "./from-bundle";
+
+fromBundle("cli");

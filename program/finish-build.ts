@@ -1,5 +1,6 @@
 import { chmodSync, copyFileSync, existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { makeBundle } from "./bundle";
 
 /** Folders whose modules read scripts that stand beside them. */
 const withScripts = ["components", "provider", "commands"];
@@ -33,4 +34,7 @@ export function finishBuild(project: string): void {
   chmodSync(join(project, "dist/program/croft.js"), 0o755);
 }
 
-if (require.main === module) finishBuild(process.cwd());
+if (require.main === module) {
+  finishBuild(process.cwd());
+  void makeBundle();
+}

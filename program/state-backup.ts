@@ -12,6 +12,7 @@ import { projectFolder } from "../inventory/project";
 import type { Site } from "../inventory/site";
 import { savedState } from "../provider/stack-state";
 import { FAILED_AND_SAID_SO } from "./early-end";
+import { entryFile } from "./from-bundle";
 import { whenSucceeded } from "./sdk-patches";
 
 /**
@@ -46,7 +47,7 @@ export function backUpAfterRun(site: Site): void {
   const stack = pulumi.getStack();
   const startedAt = new Date().toISOString();
   const stateKey = configuredStateKey();
-  const child = fork(require.resolve("../commands/backup/after-run"), {
+  const child = fork(entryFile("after-run"), {
     detached: true,
     execArgv: [],
     serialization: "advanced",

@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { text } from "node:stream/consumers";
 import type { Exposure } from "../components/outputs";
 import { projectFolder } from "../inventory/project";
+import { entryFile } from "../program/from-bundle";
 
 /** What a program declares for one stack. */
 export interface Declared {
@@ -63,7 +64,7 @@ export interface DeclaredWebApp {
  * @throws with the program's error, such as the faults of the inventory
  */
 export async function runProgram(stack: string): Promise<Declared> {
-  const child = fork(require.resolve("./mocked-program"), [stack], {
+  const child = fork(entryFile("mocked-program"), [stack], {
     cwd: projectFolder(process.cwd()),
     execArgv: [],
     stdio: ["ignore", "ignore", "pipe", "ipc"],

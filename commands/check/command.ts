@@ -30,7 +30,7 @@ import type { Site } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { filesOf } from "../site";
+import { filesOf } from "../stack-site";
 import { renderSummary } from "./render";
 
 const usage = `${command("check", "[--stack STACK]")}

@@ -1,6 +1,6 @@
 import { controlPlane } from "../../components/data/recovery/with-lease";
 import { nodeConstants } from "../../components/kubernetes/live/shell";
-import type { Site } from "../../inventory/site";
+import { type Site, withRole } from "../../inventory/site";
 import { command } from "../../inventory/suggest";
 import { accessOf, type HostAccess } from "../../provider/access";
 import { quote, shellScripts } from "../../provider/shell-file";
@@ -22,7 +22,7 @@ export interface ClusterShell {
   /**
    * Working sets in bytes, by "NAMESPACE/POD/CONTAINER". A node that does not answer is left out.
    */
-  memory(nodes: readonly string[]): Promise<Map<string, number | undefined>>;
+  memory(): Promise<Map<string, number | undefined>>;
   /** With this process's standard streams. @returns its exit code */
   kubectl(args: readonly string[]): Promise<number>;
   /** Likewise, a command in a running container. */
@@ -62,9 +62,10 @@ export function withCluster<T>(
         if (facts["objects"] === undefined) throw new Error(`${access.host}: ${stderr.trim()}`);
         return parseContainers(facts["objects"], site.releases);
       },
-      async memory(nodes) {
+      async memory() {
+        const nodes = withRole(site, "worker").filter(({ state }) => state === "present");
         const answers = await Promise.all(
-          nodes.map((node) =>
+          nodes.map(({ name: node }) =>
             session.probe(access, { text: script("read_usage"), vars: { node } }),
           ),
         );

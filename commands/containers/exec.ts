@@ -2,7 +2,7 @@ import { releaseNamed } from "../../components/data/recovery/release-named";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
-import { siteBeforeLock } from "../site";
+import { siteBeforeLock } from "../stack-site";
 import { withCluster } from "./cluster";
 import type { Container } from "./list";
 

@@ -5,7 +5,7 @@ import { command } from "../../inventory/suggest";
 import { parseStackLine } from "../command-line";
 import { examineReleases } from "../examine-releases";
 import type { Command, CommandContext } from "../run";
-import { siteBeforeLock } from "../site";
+import { siteBeforeLock } from "../stack-site";
 import { printable, table } from "../table";
 import { withCluster } from "./cluster";
 import type { Container } from "./list";
@@ -35,10 +35,8 @@ that the kubelet has last measured. For a release that is not ready, it adds the
     const wanted =
       releases.length > 0 ? releases.map((name) => releaseNamed(site, name)) : site.releases;
     const containers = await withCluster(stack, site, context, async (cluster) => {
-      const found = (await cluster.containers()).filter((container) =>
-        wanted.some(({ name }) => name === container.release),
-      );
-      const memory = await cluster.memory([...new Set(found.flatMap(({ host }) => host ?? []))]);
+      const [all, memory] = await Promise.all([cluster.containers(), cluster.memory()]);
+      const found = all.filter(({ release }) => wanted.some(({ name }) => name === release));
       return found.map((container) => ({
         ...container,
         memoryBytes:

@@ -1,4 +1,4 @@
-/** The only place where commands run `pulumi up`. */
+/** The only place where commands run `pulumi up` and `pulumi refresh`. */
 import { existsSync, rmSync } from "node:fs";
 import { homedir, hostname, userInfo } from "node:os";
 import { resolve } from "node:path";
@@ -72,15 +72,14 @@ export async function converge(run: Run, context: CommandContext): Promise<Outco
 }
 
 /**
- * A preview ignores the lock of a stack, so this runs an update of nothing before a release is
- * stopped.
+ * A preview ignores the lock of a stack, so this takes it before a release is stopped. A refresh
+ * does that without running the program. It makes the state's time newer, so it reads the machines,
+ * which note a run that the state has missed.
  * @throws UsageError
  */
 export async function requireUnlocked(stack: string, context: CommandContext): Promise<void> {
-  const nothing = { targets: ["**:Nothing::*"] };
-  const [{ succeeded, output }] = await withReport(context, (reporting) =>
-    update({ stack, scope: nothing }, reporting),
-  );
+  const machines = { targets: ["**:Machine::*"], isParallel: true };
+  const { succeeded, output } = await update({ stack, scope: machines }, context, "refresh");
   if (!succeeded)
     throw new UsageError(`${output}\nNothing was stopped, since \`pulumi up\` would fail.`);
 }
@@ -98,11 +97,12 @@ async function update(
     display = typeof scope === "object" ? "none" : "steps",
   }: Run,
   context: CommandContext,
+  verb: "up" | "refresh" = "up",
 ): Promise<Result> {
   if (typeof confirmation === "function" && !(await confirmation()))
     return { succeeded: false, output: "" };
   const args = [
-    ...["up", "--suppress-outputs"],
+    ...[verb, "--suppress-outputs"],
     ...(confirmation === "pulumi" ? [] : ["--yes", "--skip-preview"]),
     ...selectorsOf(scope),
     ...options,

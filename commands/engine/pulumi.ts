@@ -15,7 +15,7 @@ import { type Scope, selectorsOf } from "./selectors";
 
 const optionsOf = ([verb]: readonly string[]): PulumiOptions => ({
   variables: { [inheritedVariable]: heldLeases().join(" ") },
-  ...(verb === "up" && { isUpdate: true }),
+  ...(verb !== "preview" && { isUpdate: true }),
 });
 
 /** Returns the output instead of showing it. */

@@ -15,7 +15,8 @@ import { roleFaults } from "../init/fit";
 import { prepare } from "../init/prepare";
 import { completed, survey } from "../init/survey";
 import type { CommandContext } from "../run";
-import { filesOf, withSession } from "../site";
+import { withSession } from "../site";
+import { filesOf } from "../stack-site";
 import type { Entries, InventoryData } from "./entries";
 
 export const dataOf = (stack: string, { project }: CommandContext) =>

@@ -12,7 +12,7 @@ import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import { editInventory, withEdits } from "../edit-inventory";
 import type { CommandContext } from "../run";
-import { filesOf } from "../site";
+import { filesOf } from "../stack-site";
 import { storeSecrets } from "../store-secrets";
 import { readFromDisk, type ReadPath } from "./compose/files";
 import { loadProject } from "./compose/load";

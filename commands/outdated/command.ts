@@ -11,7 +11,7 @@ import {
   showProgress,
 } from "../release-versions";
 import type { Command, CommandContext } from "../run";
-import { filesOf } from "../site";
+import { filesOf } from "../stack-site";
 import { table } from "../table";
 import { type Finding, platformOf, survey } from "./survey";
 

@@ -5,7 +5,7 @@ import { pulumiOutput } from "../pulumi-cli";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { filesOf } from "../site";
+import { filesOf } from "../stack-site";
 import { type Files, type Outputs, type PeerArgs, planPeer } from "./plan";
 
 const usage = `${command("peer", "NAME [--stack STACK] [--qr] [--no-dns] [--tinc FOLDER] [--ceph FOLDER]")}

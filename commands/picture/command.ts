@@ -4,7 +4,7 @@ import { examine, siteWithoutHostKeys } from "../../inventory/read";
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command } from "../run";
-import { ownTextsOf } from "../site";
+import { ownTextsOf } from "../stack-site";
 import { type Card, type Picture, planPicture } from "./plan";
 
 const usage = `${command("picture", "[--stack STACK] [--to FILE]")}

@@ -2,7 +2,7 @@ import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { parseLine, UsageError, yesOption } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { hostsOfStack } from "../site";
+import { hostsOfStack } from "../stack-site";
 import { logIn, offerToRemoveKeys } from "./logins";
 import {
   awaitsPackages,

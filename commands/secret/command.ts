@@ -13,7 +13,7 @@ import type { Site } from "../../inventory/site";
 import { command, didYouMean } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import type { Command, CommandContext } from "../run";
-import { unpreparedSite } from "../site";
+import { unpreparedSite } from "../stack-site";
 import { exportState, resourcesIn } from "../stack-state";
 import { configKeyOf, readConfig, storeSecrets } from "../store-secrets";
 import { table } from "../table";

@@ -12,7 +12,7 @@ import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError } from "../command-line";
 import { examineReleases } from "../examine-releases";
 import type { Command, CommandContext } from "../run";
-import { siteOfStack } from "../site";
+import { siteOfStack } from "../stack-site";
 import { renderReport } from "./render";
 import { failingReleases, planQuestions, type Report, reportOf, timeoutsOf } from "./report";
 

@@ -4,7 +4,7 @@ import { Pool } from "../../provider/ssh/pool";
 import { UsageError } from "../command-line";
 import { editInventory } from "../edit-inventory";
 import { type CommandContext, isYes } from "../run";
-import { ownTextsOf } from "../site";
+import { ownTextsOf } from "../stack-site";
 import { fetchHostKey } from "./handshake";
 import { accessTo, inWaves, type Subject, subjectsOf } from "./subjects";
 

@@ -9,7 +9,7 @@ import { renderMessage, renderSummary } from "../engine/summary/render";
 import { shownMessages, showStatusLine } from "../engine/summary/screen";
 import { passphraseVariable, runPulumi } from "../pulumi-cli";
 import { agreed, type Command, type CommandContext, onTerminal } from "../run";
-import { siteOfStack } from "../site";
+import { siteOfStack } from "../stack-site";
 import { planPartialRun, prerequisiteAdvice, uncheckedNote } from "./named-releases";
 import { prepareWorkstation } from "./prepare";
 import { reportSite } from "./report";

@@ -11,7 +11,7 @@ import { defaults } from "../../inventory/defaults";
 import type { Site } from "../../inventory/site";
 import { UsageError } from "../command-line";
 import type { CommandContext } from "../run";
-import { siteBeforeLock } from "../site";
+import { siteBeforeLock } from "../stack-site";
 
 /**
  * The stack's site, after locking what it needs. No registry is asked if nothing is missing.

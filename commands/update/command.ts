@@ -32,7 +32,7 @@ import {
   showProgress,
 } from "../release-versions";
 import type { Command, CommandContext } from "../run";
-import { filesOf } from "../site";
+import { filesOf } from "../stack-site";
 import { type Choice, choose, type Wish } from "./choose";
 import { consequencesOf } from "./consequences";
 import { lockChoice, type Locked, type Locking } from "./lock-choice";

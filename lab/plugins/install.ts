@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { Upstream } from "../../artifacts/upstream";
 import { pluginVersions } from "../../artifacts/versions";
-import { packageRoot } from "../paths";
+import { type Entry, entryFile } from "../../program/from-bundle";
 import type { Progress } from "../progress";
 import { kubernetesPluginLauncher } from "./original";
 import { packageVersion } from "./package-version";
@@ -72,7 +72,7 @@ export const versionsOf = (plugin: string): string[] => [
 
 /** Installs a stand-in's launcher where the engine looks for the plugin. */
 export function installStandIn(pulumiHome: string, name: string, version: string): void {
-  const main = join(packageRoot(), "dist", "lab", "plugins", name, "main.js");
+  const main = entryFile(`${name}-plugin` as Entry);
   const text = `#!/usr/bin/env node\n${MARK}\nrequire(${JSON.stringify(main)});\n`;
   installLauncher(pulumiHome, name, version, text);
 }

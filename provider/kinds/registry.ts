@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from "node:fs";
-import { extname, join, resolve } from "node:path";
+import { basename, extname, join, relative, resolve } from "node:path";
 import type { Kind } from "../kind";
 import { requiringAnswers } from "../silence";
 
@@ -36,7 +36,11 @@ export function findKinds(): string[] {
 export async function loadKinds(): Promise<ReadonlyMap<string, AnyKind>> {
   const kinds = new Map<string, AnyKind>();
   for (const folder of findKinds()) {
-    const { kind } = (await import(join(folder, file))) as { kind?: AnyKind };
+    const layer = relative(resolve(__dirname, "../.."), resolve(folder, "../.."));
+    // The bundle has every module that fits this pattern.
+    const { kind } = (await import(
+      /* @vite-ignore */ `../../${layer}/kinds/${basename(folder)}/kind.js`
+    )) as { kind?: AnyKind };
     if (kind === undefined) throw new Error(`${folder}/kind exports no "kind"`);
     if (kinds.has(kind.type)) throw new Error(`${folder}: ${kind.type} is defined twice`);
     kinds.set(kind.type, {
