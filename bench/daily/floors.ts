@@ -8,7 +8,7 @@ import type { Floor } from "./features";
 
 const RUNS = 3;
 
-const kubectl = "kubectl --namespace counter1";
+const kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace counter1";
 /** The host of the backups has Borg. The volume there is like that of `counter1`. */
 const borg = "BORG_BASE_DIR=/srv/floor/base BORG_REPO=/srv/floor/repository BORG_PASSPHRASE=x borg";
 const layRepository = `rm -rf /srv/floor; mkdir -p /srv/floor/data /srv/floor/restored
@@ -37,9 +37,9 @@ export async function timeFloors(site: LabSite): Promise<Record<Floor, number>> 
       "engine's preview": await time(() => engine.quietPreview()),
       "engine's update": await time(() => engine.up()),
       node: await on("workstation", "node -e ''"),
-      "kubectl get": await on("workstation", "kubectl get pods -A"),
+      "kubectl get": await on("one", `${kubectl} get pods -A`),
       restart: await on(
-        "workstation",
+        "one",
         `${kubectl} delete pod --all && ${kubectl} wait --for=condition=Ready pod --all`,
       ),
       "borg create": await on("two", `${borg} create ::$(date +%s%N) /srv/floor/data`),

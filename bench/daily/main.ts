@@ -9,7 +9,7 @@ import { LabSite } from "../../test/lab/support/site";
 import { type Figure, printFigures, say } from "../figures";
 import { type Feature, features, type Way } from "./features";
 import { secondsOf, timeFloors } from "./floors";
-import { addChart, type Declaration, declare, ownersProject, stack } from "./site";
+import { addChart, type Declaration, declare, declareImages, ownersProject, stack } from "./site";
 
 const lastRelease = "a988eb91";
 const sizes = [2, 20] as const;
@@ -75,18 +75,17 @@ class Owner {
 export async function daily(): Promise<void> {
   process.env["CROFT_TEST_KUBERNETES_PLUGIN"] = await ensureKubernetesPlugin(say);
   const [plain, library] = [ownersProject(), ownersProject()];
-  declare({ releases: sizes[0], chartGreeting: "", greeting: "", isUpgraded: true });
+  declareImages();
   const released = releasedProject(lastRelease, stack);
   try {
     addChart(released);
     const init = createRequire(`${released}/`)("./dist/commands/init/files.js") as typeof InitFiles;
     const owner = new Owner(init.siteFiles);
     const site = await releasedSite(released, stack);
-    const croft = "dist/program/croft.js";
     const projectIn = (folder: string, variables = {}): Project => ({
       folder,
       site: site.in(folder, { PULUMI_PARALLEL: undefined, ...variables }),
-      croft: join(folder === released ? folder : process.cwd(), croft),
+      croft: join(folder === released ? "." : "node_modules/croft", "dist/program/croft.js"),
     });
     const former = await timeLastRelease(owner, projectIn(released));
     switchToTypeScript(library, process.cwd());

@@ -1,11 +1,11 @@
 /** The site that `init` writes, with releases, in the projects that its owner could have. */
-import { cpSync, mkdirSync, mkdtempSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { projectFiles, type siteFiles } from "../../commands/init/files";
-import { mosquitto } from "../../test/lab/support/applications";
-import { counter, labImage } from "../../test/lab/support/images";
+import { counter } from "../../test/lab/support/images";
 import { declareInitSite } from "../../test/lab/support/init-site";
+import { newImage, oldImage } from "../../test/lab/support/versioned-book";
 
 export const stack = "daily";
 
@@ -20,30 +20,28 @@ export interface Declaration {
   readonly isUpgraded: boolean;
 }
 
-/** Two images with a shell, since the counter has only one version. */
-const [oldImage, newImage] = [labImage("flannel"), mosquitto.image];
-
 function releasesOf({ releases, chartGreeting, greeting, isUpgraded }: Declaration) {
   const page = (name: string) => ({ name, port: 8080 });
   const migrate = (image: string) => ({
     image,
     runBefore: "counter1",
-    entrypoint: ["true"],
-    user: 65532,
+    entrypoint: ["sh", "-c", "true"],
+    user: 0,
     memory: "64Mi",
   });
   const others = Array.from({ length: releases - 2 }, (_, index) => `counter${index + 2}`);
   return {
     greeter: {
+      namespace: "greeter",
       chart: "charts/greeter",
       values: { image: counter.image, greeting: chartGreeting },
     },
     counter1: {
+      page: { ...page("counter1"), service: "counter1" },
       programs: {
         counter1: {
           ...counter,
           environment: { ...counter.environment, GREETING: greeting },
-          page: page("counter1"),
         },
         migrate: migrate(isUpgraded ? newImage : oldImage),
       },
@@ -52,15 +50,24 @@ function releasesOf({ releases, chartGreeting, greeting, isUpgraded }: Declarati
   };
 }
 
+/** The lab's mirror gets the images that the inventory names when the hosts are created. */
+export function declareImages(): void {
+  const releases = {
+    older: { ...counter, image: oldImage },
+    newer: { ...counter, image: newImage },
+  };
+  declareInitSite(stack, { edits: { releases } });
+}
+
 /** @param filesOf the function with which an earlier version writes a site */
-export function declare(declaration: Declaration, filesOf?: typeof siteFiles): void {
+export function declare(declaration: Declaration, filesOf: typeof siteFiles): void {
   declareInitSite(stack, { edits: { releases: releasesOf(declaration) } }, filesOf);
 }
 
 export const addChart = (project: string) =>
   cpSync("bench/daily/chart", join(project, "charts/greeter"), { recursive: true });
 
-/** @returns a temporary folder as `init` writes it, with this checkout as its Croft */
+/** @returns a temporary folder as `init` writes it, with a copy of this build as its Croft */
 export function ownersProject(): string {
   const project = mkdtempSync(join(tmpdir(), "croft-bench-"));
   for (const [path, text] of Object.entries(projectFiles("*"))) {
@@ -68,9 +75,9 @@ export function ownersProject(): string {
     writeFileSync(join(project, path), text);
   }
   mkdirSync(join(project, "stacks"));
-  mkdirSync(join(project, "node_modules"));
-  symlinkSync(resolve("."), join(project, "node_modules/croft"));
-  for (const name of ["@pulumi", "@types", "typescript"])
+  for (const path of ["package.json", "charts", "dist", "provider/bin", "stacks", "types"])
+    cpSync(path, join(project, "node_modules/croft", path), { recursive: true });
+  for (const name of readdirSync("node_modules").filter((name) => !name.startsWith(".")))
     symlinkSync(resolve("node_modules", name), join(project, "node_modules", name));
   addChart(project);
   return project;
