@@ -4,10 +4,11 @@
  */
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { setFlagsFromString } from "node:v8";
 import { build, type Plugin } from "esbuild";
 import {
   bundleFile,
-  codeCacheFile,
+  codeCacheFiles,
   entries,
   type Entry,
   entryFile,
@@ -76,20 +77,24 @@ async function joinModules(): Promise<string> {
   return outputFiles[0]!.text.replace(/^ *\/\/.*\P{ASCII}.*$/gmu, "");
 }
 
-async function compile(source: string): Promise<Buffer> {
+async function compile(source: string) {
   const { script, loaders } = openBundle(source);
   await (loaders["warm-up"]() as typeof WarmUp).warmUp();
-  return script.createCachedData();
+  const plain = script.createCachedData();
+  // As runtime/closure/v8Hooks.js of the SDK does.
+  setFlagsFromString("--allow-natives-syntax");
+  return { plain, underPulumi: script.createCachedData() };
 }
 
 export async function makeBundle(): Promise<void> {
   const source = await joinModules();
   mkdirSync(dirname(bundleFile), { recursive: true });
-  const codeCache = await compile(source);
+  const { plain, underPulumi } = await compile(source);
   // V8 knows a cache's source only by its length.
-  rmSync(codeCacheFile, { force: true });
+  for (const file of Object.values(codeCacheFiles)) rmSync(file, { force: true });
   replaceFile(bundleFile, source);
-  replaceFile(codeCacheFile, codeCache);
+  replaceFile(codeCacheFiles.plain, plain);
+  replaceFile(codeCacheFiles.underPulumi, underPulumi);
   for (const [name, module] of Object.entries(entries)) {
     const lines = [
       `module.exports = require("../program/from-bundle.js").fromBundle("${name}");`,

@@ -22,7 +22,12 @@ export type Entry = keyof typeof entries;
 
 const folder = join(require.resolve("croft/package.json"), "../dist/bundle");
 export const bundleFile = join(folder, "all.cjs");
-export const codeCacheFile = join(folder, "all.cache");
+
+/** V8 takes a cache only with the flags that it was made with, and Pulumi sets one for a program. */
+export const codeCacheFiles = {
+  plain: join(folder, "plain.cache"),
+  underPulumi: join(folder, "under-pulumi.cache"),
+};
 
 /** The file that loads an entry from the bundle. */
 export const entryFile = (entry: Entry) => join(folder, `${entry}.cjs`);
@@ -40,6 +45,8 @@ let opened: ReturnType<typeof openBundle> | undefined;
 
 /** @returns what the entry's module exports */
 export function fromBundle(entry: Entry): unknown {
+  const isProgram = entry === "program" || entry === "sdk";
+  const codeCacheFile = isProgram ? codeCacheFiles.underPulumi : codeCacheFiles.plain;
   opened ??= openBundle(
     readFileSync(bundleFile, "utf8"),
     existsSync(codeCacheFile) ? readFileSync(codeCacheFile) : undefined,

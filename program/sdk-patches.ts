@@ -65,6 +65,22 @@ export function speedUpProgram(): void {
   // SDK brings along.
   for (const unused of ["./typescript-shim", "@npmcli/arborist"]) loadLate(unused, sdk);
   usePlainStacks();
+  dropPromiseStacks(sdk);
+}
+
+/** The SDK records the stack of each of its promises, to report those of a program that hang. */
+function dropPromiseStacks(sdk: string): void {
+  const debuggable = createRequire(sdk)("./runtime/debuggable") as {
+    debuggablePromise: (...given: unknown[]) => unknown;
+  };
+  const { debuggablePromise } = debuggable;
+  debuggable.debuggablePromise = (...given) => {
+    const { stackTraceLimit } = Error;
+    Error.stackTraceLimit = 0;
+    const promise = debuggablePromise(...given);
+    Error.stackTraceLimit = stackTraceLimit;
+    return promise;
+  };
 }
 
 /**

@@ -14,15 +14,24 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { versions } from "#artifacts/versions";
 import { LabSite } from "./site";
 
 /** @returns a temporary folder with that version and the stack's inventory */
 export function releasedProject(commit: string, stack: string): string {
   const project = mkdtempSync(join(tmpdir(), "croft-released-"));
-  const build = `git archive ${commit} | tar -xC "$0" && cd "$0" && npm ci --ignore-scripts && npm run prepare`;
-  execFileSync("bash", ["-o", "pipefail", "-c", build, project]);
+  const shell = (text: string) => execFileSync("bash", ["-o", "pipefail", "-c", text, project]);
+  shell(`git archive ${commit} | tar -xC "$0"`);
+  pinLabsTraefik(join(project, "artifacts/versions.ts"));
+  shell('cd "$0" && npm ci --ignore-scripts && npm run prepare');
   copyInventory(project, stack);
   return project;
+}
+
+/** The lab's mirror has only today's Traefik. */
+function pinLabsTraefik(file: string): void {
+  const pin = `traefik: "${versions.traefik}"`;
+  writeFileSync(file, readFileSync(file, "utf8").replace(/traefik: "[\d.]+"/, pin));
 }
 
 /** Versions before 0.5.0 do not know `defaults`. */
