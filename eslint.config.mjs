@@ -41,7 +41,9 @@ const allowed = {
   "commands/host": [...site, "commands/*$", "commands/(init|trust|engine|up|restore|rollback)"],
   "commands/recover": [...site, "commands/*$", "commands/(init|trust|up|restore)"],
   "commands/*": [...site, "commands/*$"],
-  "program/croft": ["commands/main"],
+  "program/croft": ["program/from-bundle"],
+  // It loads what the bundle's code cache is to have.
+  "program/warm-up": [...site, "commands/(check|up)/command"],
   // It starts the backup of the state, which a command can make too.
   "program/state-backup": [
     ...site,
@@ -51,12 +53,12 @@ const allowed = {
   program: site,
   sdk: [...site, "program"],
   index: ["program", "components/datacentre"],
-  lab: [...site, "commands/(command-line|table)", "program/sdk-patches"],
+  lab: [...site, "commands/(command-line|table)", "program/(sdk-patches|from-bundle)"],
   bench: [
     ...site,
     "lab",
     "commands/table",
-    "commands/init/files",
+    "commands/init/(files|typescript)",
     "program/start",
     "test/support",
     "test/lab/support",

@@ -23,7 +23,7 @@ export type Entry = keyof typeof entries;
 const folder = join(require.resolve("croft/package.json"), "../dist/bundle");
 export const bundleFile = join(folder, "all.cjs");
 
-/** V8 takes a cache only with the flags that it was made with, and Pulumi sets one for a program. */
+/** A cache works only with the flags of V8 that it was made with. Pulumi sets one in a program. */
 export const codeCacheFiles = {
   plain: join(folder, "plain.cache"),
   underPulumi: join(folder, "under-pulumi.cache"),
