@@ -59,3 +59,10 @@ export const previewOf = (
   context: CommandContext,
   options: readonly string[] = [],
 ) => quietPulumi(stack, ["preview", ...options, ...selectorsOf(scope)], context);
+
+/** A `pulumi preview` whose standard output has an event on each line. */
+export function previewEvents(stack: string, options: readonly string[], context: CommandContext) {
+  const args = ["preview", "--json", "--color", "never", ...options];
+  const variables = { ...optionsOf(args).variables, PULUMI_ENABLE_STREAMING_JSON_PREVIEW: "true" };
+  return runPulumi(stack, args, context, { variables });
+}

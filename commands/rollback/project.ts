@@ -11,8 +11,9 @@ import {
 } from "../../components/site/partial-runs/targets";
 import { UsageError } from "../command-line";
 import { converge, requireUnlocked } from "../engine/converge";
-import { previewOf } from "../engine/pulumi";
-import { buildOnly, untargetedDeletions } from "../engine/selectors";
+import { previewEvents, previewOf } from "../engine/pulumi";
+import { buildOnly, selectorsOf, untargetedDeletions } from "../engine/selectors";
+import { parsePreview } from "../engine/summary/events";
 import type { CommandContext } from "../run";
 import type { SiteContext } from "../site";
 import { projectVersions, type WriteVersions } from "./versions";
@@ -57,6 +58,21 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
     ...releaseTargets(release),
   ];
 
+  const routesOf = (release: Release) => [...routeTargets(release), serverTarget(release)];
+  const isRoute = ({ name }: Release, urn: string) =>
+    new RegExp(`::web-${name}($|[. ])|:Server::.*\\.release-${name}\\.`).test(urn);
+  /** Whether the routes are as declared, and no other version can change that. */
+  let areRoutesSettled = false;
+
+  /** Usually, one preview shows both that the run would work, and that the routes need none. */
+  async function previewWithRoutes(release: Release): Promise<boolean> {
+    const targets = [...targetsOf(release), ...routesOf(release)];
+    const scope = { targets, isParallel: true };
+    const { succeeded, stdout } = await previewEvents(stack, selectorsOf(scope), context);
+    const { steps } = parsePreview(stdout);
+    return succeeded && steps.every(({ op, urn }) => op === "same" || !isRoute(release, urn));
+  }
+
   return {
     declared,
 
@@ -68,9 +84,10 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
             `of that time, build them with \`${buildOnly(release.name, stack)}\`, and run this again.`,
         );
       const write = await prepare(release, versions, recorded);
+      areRoutesSettled = release.chart === undefined && (await previewWithRoutes(release));
+      if (areRoutesSettled) return write;
       const first = await preview(targetsOf(release));
-      const isOwnRoute = new RegExp(`::web-${release.name}($|[. ])`);
-      removedRoutes = untargetedDeletions(first.output).filter((urn) => isOwnRoute.test(urn));
+      removedRoutes = untargetedDeletions(first.output).filter((urn) => isRoute(release, urn));
       const { succeeded, output } =
         removedRoutes.length === 0 ? first : await preview(targetsOf(release));
       if (!succeeded)
@@ -89,7 +106,8 @@ export function projectOf(stack: string, context: CommandContext & SiteContext):
     },
 
     async applyRoutes(release) {
-      const routes = [...routeTargets(release), serverTarget(release)];
+      if (areRoutesSettled) return;
+      const routes = routesOf(release);
       // The shared resources may have other pending edits, so they are left alone unless this
       // release needs them.
       if ((await preview(routes, ["--expect-no-changes"])).succeeded) return;

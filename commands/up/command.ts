@@ -2,12 +2,12 @@ import { namedReleasesVariable } from "../../components/releases/named-releases"
 import { command } from "../../inventory/suggest";
 import { parseStackLine, UsageError, yesOption } from "../command-line";
 import { converge } from "../engine/converge";
-import { attachedPulumi, showErrors } from "../engine/pulumi";
+import { attachedPulumi, previewEvents, showErrors } from "../engine/pulumi";
 import { type Scope, selectorsOf } from "../engine/selectors";
 import { parsePreview } from "../engine/summary/events";
 import { renderMessage, renderSummary } from "../engine/summary/render";
 import { shownMessages, showStatusLine } from "../engine/summary/screen";
-import { passphraseVariable, runPulumi } from "../pulumi-cli";
+import { passphraseVariable } from "../pulumi-cli";
 import { agreed, type Command, type CommandContext, onTerminal } from "../run";
 import { siteOfStack } from "../stack-site";
 import { planPartialRun, prerequisiteAdvice, uncheckedNote } from "./named-releases";
@@ -166,17 +166,10 @@ async function printSummary(
     () => showStatusLine(`Comparing the machines with the inventory: ${++seconds} s`),
     1000,
   );
-  const args = [
-    "preview",
-    "--json",
-    "--color",
-    "never",
-    ...options.filter((option) => option !== "--yes"),
-  ];
-  const variables = { PULUMI_ENABLE_STREAMING_JSON_PREVIEW: "true" };
+  const ofPreview = options.filter((option) => option !== "--yes");
   // Pulumi has to get Ctrl-C.
   const { succeeded, stdout, stderr } = await onTerminal(context, () =>
-    runPulumi(stack, args, context, { variables }),
+    previewEvents(stack, ofPreview, context),
   ).finally(() => clearInterval(timer));
   showStatusLine("");
   const preview = parsePreview(stdout);
