@@ -11,16 +11,13 @@ import { library } from "./library/main";
 import { mesh } from "./mesh";
 import { monitoring } from "./monitoring";
 import { mounts } from "./mounts";
-import { oneRelease } from "./one-release";
 import { ports } from "./ports";
 import { postgres } from "./postgres";
 import { scale } from "./scale/main";
-import { status } from "./status";
 
 const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>> = {
   lab: () => lab(),
   preview: ({ stack }) => preview(stack),
-  status: () => status(),
   daily: () => daily(),
   compare: ({ stack }) => compare(stack),
   mesh: () => mesh(),
@@ -28,7 +25,6 @@ const BENCHMARKS: Readonly<Record<string, (line: CommandLine) => Promise<void>>>
   ports: () => ports(),
   mounts: () => mounts(),
   applications: ({ positionals }) => applications(...positionals),
-  edit: () => oneRelease(),
   builds: () => builds(),
   postgres: () => postgres(),
   library: ({ positionals }) => library(positionals),
@@ -40,7 +36,6 @@ const usage = `npm run bench -- [NAME]: measures one thing and prints its report
 
   lab                     from bare hosts to a running web app (the default); takes the lab down first
   preview [--stack NAME]  previews of the unchanged site, compared with the engine alone; on a lab that is up
-  status                  the status of the site compared with a preview; on a lab that is up
   daily                   each daily command beside its floor, with 2 and 20 releases; on a site of its own
   compare [--stack NAME]  Croft, Ansible and pyinfra on the hosts of a lab that is up
   mesh                    tinc and WireGuard on three hosts of their own
@@ -48,7 +43,6 @@ const usage = `npm run bench -- [NAME]: measures one thing and prints its report
   ports                   failover of a release's address when its node is lost; on a lab that is up
   mounts                  options of ceph-fuse: what they read, and what they cost; on a lab that is up
   applications [COUNT]    one new release, COUNT (30) of them, and a database's commits; on a lab that is up
-  edit                    one changed variable in one release, compared with a released version; on a site of its own
   builds                  from an edited line to the new answer, compared with BuildKit alone; on a node of its own
   postgres                downtime of a major upgrade, compared with a dump by hand; on a site of its own
   library [node|cephfs] [FILES...]

@@ -49,9 +49,9 @@ const croft = (line: string, floors: readonly Floor[], more: Partial<Feature> = 
 
 export const features: readonly Feature[] = [
   { ...unchanged, way: "pulumi", command: preview },
-  { ...unchanged, way: "croft", command: ["preview", "--", "--expect-no-changes"] },
-  { ...unchanged, way: "library", command: preview },
-  { ...edited, way: "pulumi", command: update },
+  { ...unchanged, way: "croft", command: ["preview", "--", "--expect-no-changes"], isSlow: true },
+  { ...unchanged, way: "library", command: preview, isSlow: true },
+  { ...edited, way: "pulumi", command: update, isSlow: true },
   { ...edited, way: "croft", command: ["up", "--yes"], isSlow: true },
   { ...edited, way: "library", command: update, isSlow: true },
   croft("up counter1 --yes", edited.floors, { name: "up NAME, with a volume", edit: edited.edit }),

@@ -1,5 +1,6 @@
-import { cpSync, rmSync } from "node:fs";
+import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { createRequire } from "node:module";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type * as InitFiles from "../../commands/init/files";
 import { switchToTypeScript } from "../../commands/init/typescript";
@@ -8,7 +9,7 @@ import { releasedProject, releasedSite } from "../../test/lab/support/released-p
 import { LabSite } from "../../test/lab/support/site";
 import { type Figure, printFigures, say } from "../figures";
 import { type Feature, features, type Way } from "./features";
-import { secondsOf, timeFloors } from "./floors";
+import { type Floors, layFloors } from "./floors";
 import { addChart, type Declaration, declare, declareImages, ownersProject, stack } from "./site";
 
 const lastRelease = "a988eb91";
@@ -21,6 +22,18 @@ interface Project {
   readonly site: LabSite;
   /** The file of the command `croft`. */
   readonly croft: string;
+}
+
+/** Of each run. The floor is timed right after it, since the speed of a shared machine varies. */
+interface Times {
+  readonly seconds: number[];
+  readonly floor: number[];
+}
+
+async function secondsOf(work: () => Promise<unknown>): Promise<number> {
+  const since = performance.now();
+  await work();
+  return (performance.now() - since) / 1000;
 }
 
 /** Runs commands on one site, from whichever project. */
@@ -50,10 +63,9 @@ class Owner {
       throw new Error(`${command.join(" ")}: exit ${code}\n${stdout}${stderr}`);
   }
 
-  /** @returns the seconds of each run */
-  async time(project: Project, feature: Feature): Promise<number[]> {
+  async time(project: Project, feature: Feature, floors: Floors): Promise<Times> {
     const { name, way, command, edit, afterUpgrade, isSlow } = feature;
-    const seconds: number[] = [];
+    const { seconds, floor }: Times = { seconds: [], floor: [] };
     while (seconds.length < (isSlow ? 1 : RUNS)) {
       if (edit) this.edit(edit(`edit-${Date.now()}`));
       if (afterUpgrade) {
@@ -61,10 +73,15 @@ class Owner {
         await this.run(project, "croft", ["up", "counter1", "--yes"]);
       }
       seconds.push(await secondsOf(() => this.run(project, way, command)));
+      floor.push(
+        await secondsOf(async () => {
+          for (const part of feature.floors) await floors[part]();
+        }),
+      );
       this.edit({ isUpgraded: false });
     }
     say(`${name} (${way}): ${seconds.map((time) => time.toFixed(1)).join(", ")} s`);
-    return seconds;
+    return { seconds, floor };
   }
 }
 
@@ -82,57 +99,55 @@ export async function daily(): Promise<void> {
     const init = createRequire(`${released}/`)("./dist/commands/init/files.js") as typeof InitFiles;
     const owner = new Owner(init.siteFiles);
     const site = await releasedSite(released, stack);
+    owner.edit({});
     const projectIn = (folder: string, variables = {}): Project => ({
       folder,
       site: site.in(folder, { PULUMI_PARALLEL: undefined, ...variables }),
       croft: join(folder === released ? "." : "node_modules/croft", "dist/program/croft.js"),
     });
-    const former = await timeLastRelease(owner, projectIn(released));
+    const compared = features.filter(({ isCompared }) => isCompared);
+    await measure(
+      `${lastRelease} with ${sizes[0]} releases`,
+      owner,
+      () => projectIn(released),
+      compared,
+    );
     switchToTypeScript(library, process.cwd());
     const projects = {
       pulumi: projectIn(plain),
       croft: projectIn(plain),
       library: projectIn(library, { PULUMI_NODEJS_TYPESCRIPT: "true" }),
     };
-    const [small, large] = sizes;
-    const present = await timeSize(owner, projects, small);
-    printFigures(
-      `Seconds with ${small} releases, against ${lastRelease}`,
-      [...former].map(([feature, seconds]) => [feature.name, present.get(feature)!, seconds]),
-    );
-    await timeSize(owner, projects, large);
+    for (const releases of sizes) {
+      owner.edit({ releases });
+      await measure(`${releases} releases`, owner, (way) => projects[way], features);
+    }
   } finally {
     for (const folder of [released, plain, library]) rmSync(folder, { recursive: true });
     await LabSite.remove(stack);
   }
 }
 
-async function timeLastRelease(owner: Owner, project: Project) {
-  owner.edit({});
-  await owner.run(project, "croft", ["up", "--yes"]);
-  const times = new Map<Feature, number[]>();
-  for (const feature of features.filter(({ isCompared }) => isCompared))
-    times.set(feature, await owner.time(project, feature));
-  return times;
-}
-
-async function timeSize(owner: Owner, projects: Record<Way, Project>, releases: number) {
-  const { site } = projects.croft;
-  owner.edit({ releases });
-  await owner.run(projects.croft, "croft", ["up", "--yes"]);
-  await site.quiet(60);
-  const floors = await timeFloors(site);
-  const times = new Map<Feature, number[]>();
-  for (const feature of features)
-    times.set(feature, await owner.time(projects[feature.way], feature));
-  const figures = [...times].map(([{ name, way, floors: parts }, seconds]): Figure => {
-    const floor = parts.reduce((sum, part) => sum + floors[part], 0);
-    return [`${name} (${way})`, seconds, floor];
-  });
-  const resources = (await site.resources()).length;
-  printFigures(`Seconds with ${releases} releases and ${resources} resources, against floors`, [
-    ...figures,
-    ...Object.entries(floors),
-  ]);
-  return times;
+/** Applies the declaration, and prints a table. */
+async function measure(
+  title: string,
+  owner: Owner,
+  projectFor: (way: Way) => Project,
+  chosen: readonly Feature[],
+): Promise<void> {
+  const { site } = projectFor("croft");
+  await owner.run(projectFor("croft"), "croft", ["up", "--yes"]);
+  const folder = mkdtempSync(join(tmpdir(), "croft-bench-"));
+  try {
+    const floors = await layFloors(site, folder);
+    const figures: Figure[] = [];
+    for (const feature of chosen) {
+      const { seconds, floor } = await owner.time(projectFor(feature.way), feature, floors);
+      figures.push([`${feature.name} (${feature.way})`, seconds, floor]);
+    }
+    const resources = (await site.resources()).length;
+    printFigures(`${title} and ${resources} resources, in seconds, against the floors`, figures);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
 }
