@@ -50,7 +50,7 @@ const croft = (line: string, floors: readonly Floor[], more: Partial<Feature> = 
 export const features: readonly Feature[] = [
   { ...unchanged, way: "pulumi", command: preview },
   { ...unchanged, way: "croft", command: ["preview", "--", "--expect-no-changes"], isSlow: true },
-  { ...unchanged, way: "library", command: preview, isSlow: true },
+  { ...unchanged, way: "library", command: preview },
   { ...edited, way: "pulumi", command: update, isSlow: true },
   { ...edited, way: "croft", command: ["up", "--yes"], isSlow: true },
   { ...edited, way: "library", command: update, isSlow: true },
