@@ -52,7 +52,7 @@ export async function quietPreview(site: LabSite, folder: string): Promise<Previ
     ["pulumi", "preview", "--non-interactive", "--expect-no-changes"],
     {
       cwd: process.cwd(),
-      env: { ...site.environment, CROFT_TRACE: trace },
+      env: { ...site.environment, PULUMI_PARALLEL: undefined, CROFT_TRACE: trace },
     },
   );
   if (code !== 0) throw new Error(`the preview should be empty\n${stdout}${stderr}`);
