@@ -98,7 +98,11 @@ replace_objects() {
   while read -r name object; do
     progress "restoring $name"
     printf '%s\n' "$object" >"$tmp/object"
-    kubectl replace -f "$tmp/object" >/dev/null 2>"$tmp/why" && continue
+    # kubectl reads the object's version first, and a controller may write its status in between.
+    for _ in 1 2 3 4 5; do
+      kubectl replace -f "$tmp/object" >/dev/null 2>"$tmp/why" && continue 2
+      grep -q 'has been modified' "$tmp/why" || break
+    done
     grep -qE 'immutable|cannot change roleRef|may not change' "$tmp/why" || { cat "$tmp/why" >&2; exit 1; }
     kubectl replace --force -f "$tmp/object" >/dev/null
   done

@@ -85,6 +85,13 @@ test.each([
   expect(host.text("asked")).toBe("Deployment\nDeployment --force\nService\n");
 });
 
+test("a conflict with a controller is tried again, five times at most", async () => {
+  const message = "Error from server (Conflict): the object has been modified";
+  const host = await editedHost("Deployment", message);
+  await expect(restoreAddonsOfA(host)).rejects.toThrow(message);
+  expect(host.text("asked")).toBe("Deployment\n".repeat(5));
+});
+
 // Broken by: deleting an object after any refusal, or hiding the message.
 test("after any other refusal nothing is deleted, and the message is passed on", async () => {
   const message = "Unable to connect to the server: net/http: TLS handshake timeout";
