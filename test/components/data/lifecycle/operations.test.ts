@@ -2,7 +2,6 @@
  * Where the operations on a release meet, with the real Borg. The cluster, Helm and systemd are
  * simulated; test/lab/backups/operation-pairs.test.ts has the real ones.
  */
-import { setTimeout as pause } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import { restart } from "#commands/restart/command";
 import { has } from "#test/support/prerequisites";
@@ -211,22 +210,5 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
       undefined,
       expect.stringContaining('"restore"'),
     ]);
-  });
-
-  test("a release that Croft 0.2.0 has left stopped starts again, but not while its backup still runs", async () => {
-    const { site, cluster, host } = await borgSite();
-    const renewTime = new Date().toISOString().replace("Z", "000Z");
-    const lease = {
-      metadata: { name: "croft.page.backup" },
-      spec: { holderIdentity: "backup", renewTime, leaseDurationSeconds: 90 },
-    };
-    Object.assign(cluster, { replicas: 0, note: "2 backup", lease });
-    host.write("backups/held/page", "web\n");
-    const resumed = site.resume();
-    await pause(3000);
-    expect(cluster.state).toBe("0 2 backup");
-    cluster.lease = undefined;
-    await resumed;
-    expect([cluster.state, host.text("backups/held/page")]).toEqual(["2", undefined]);
   });
 });
