@@ -39,6 +39,8 @@ export function outOfSupport(site: Pick<Site, "kubernetes" | "storage">, day: st
   return stated.flatMap(([path, version = "", ends]) => {
     const end = ends[version.split(".", 2).join(".")];
     if (end === undefined || day <= end) return [];
-    return [`${path}: ${version} has been out of support since ${end}; follow docs/upgrading.md`];
+    return [
+      `${path}: ${version} has been out of support since ${end}; follow docs/guides/upgrading.md`,
+    ];
   });
 }

@@ -26,7 +26,7 @@ export function renderFigures(figures: readonly Figure[]): string[] {
 
 /**
  * Prints what a benchmark or a test has measured. A maintainer copies the figures into
- * docs/benchmarks.md.
+ * docs/developers/benchmarks.md.
  */
 export function printFigures(title: string, figures: readonly Figure[]): void {
   console.log([`${title}, on ${machine()}`, ...renderFigures(figures), ""].join("\n"));

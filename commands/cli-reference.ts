@@ -11,19 +11,19 @@ import { SUBCOMMANDS } from "./subcommands";
  */
 export const environmentVariables = {
   CROFT_SSH_KEY:
-    "Path of the only key that Croft logs in to hosts with. A public key selects that key of the SSH agent. Without it, Croft uses [the keys that `ssh` would](security.md#ssh-keys).",
+    "Path of the only key that Croft logs in to hosts with. A public key selects that key of the SSH agent. Without it, Croft uses [the keys that `ssh` would](../concepts/security.md#ssh-keys).",
   CROFT_SSH_KEY_PASSPHRASE: "Passphrase of that key.",
   SSH_AUTH_SOCK: "Socket of the SSH agent, unless the SSH configuration has an `IdentityAgent`.",
   CROFT_TAKE_OVER:
-    "The consent to [take hosts from another stack](operating.md#a-host-belongs-to-one-stack), as the refusal prints it.",
+    "The consent to [take hosts from another stack](../concepts/state.md#a-host-belongs-to-one-stack), as the refusal prints it.",
   CROFT_OVERLAY: "Path of a YAML file that is merged over the [inventory](inventory.md).",
-  CROFT_MAAS_KEY: "API key of [MaaS](maas.md), in place of the secret `maasKey`.",
+  CROFT_MAAS_KEY: "API key of [MaaS](../guides/maas.md), in place of the secret `maasKey`.",
   CROFT_IPMI_PASSWORD: "In place of the secret `ipmiPassword`.",
   CROFT_DIGITAL_LOGGERS_PASSWORD: "In place of the secret `digitalLoggersPassword`.",
   CROFT_TRACE:
-    "Path of a file in which Croft records its SSH round trips, for [benchmarks](benchmarks.md).",
+    "Path of a file in which Croft records its SSH round trips, for [benchmarks](../developers/benchmarks.md).",
   CROFT_CACHE:
-    "Folder for the binaries and images of the [lab](lab.md) and the tests. The default is `~/.cache/croft`.",
+    "Folder for the binaries and images of the [lab](../developers/lab.md) and the tests. The default is `~/.cache/croft`.",
   CROFT_LAB_DEBIAN: "`trixie` gives new lab hosts Debian 13 instead of Debian 12.",
   CROFT_LAB_PODS_ONLINE: "`true` lets the pods of a twin connect to the internet.",
 };
@@ -36,7 +36,7 @@ const table = (head: string, rows: Readonly<Record<string, string>>) =>
   ].join("\n");
 
 /**
- * docs/cli.md, from what the built commands print for `--help`.
+ * docs/reference/cli.md, from what the built commands print for `--help`.
  * @param project the folder with `dist`
  */
 export async function renderCliReference(project: string): Promise<string> {
@@ -78,5 +78,5 @@ ${table("secret", stackSecrets)}
 
 if (require.main === module)
   void renderCliReference(process.cwd()).then((text) =>
-    writeFileSync(join("docs", "cli.md"), text),
+    writeFileSync(join("docs", "reference", "cli.md"), text),
   );

@@ -60,7 +60,7 @@ export function partsNamed({ releases }: Site, names: readonly string[]): Releas
     const release = releases.find((release) => release.name === releaseName);
     if (release === undefined) {
       const advice = /^(kubernetes|containerd|ceph)$/i.test(name)
-        ? "to upgrade it, follow docs/upgrading.md"
+        ? "to upgrade it, follow docs/guides/upgrading.md"
         : didYouMean(
             releaseName,
             releases.map((release) => release.name),

@@ -38,7 +38,7 @@ export interface DatacentreArgs {
 }
 
 /**
- * A whole site, from the bottom up. docs/architecture.md describes the layers.
+ * A whole site, from the bottom up. docs/developers/architecture.md describes the layers.
  *
  * Creates: the components of stages.ts; the IngressPrivacy; the cluster's provider; with a cluster,
  * the AppliedSite.

@@ -10,7 +10,7 @@ import { renderReference } from "../inventory/reference";
  */
 const schema = inventoryJsonSchema(layers);
 writeFileSync(join("stacks", "schema.json"), renderJsonSchema(schema));
-writeFileSync(join("docs", "inventory.md"), renderReference(schema));
+writeFileSync(join("docs", "reference", "inventory.md"), renderReference(schema));
 void renderDeclarations(layers).then((text) =>
   writeFileSync(join("types", "inventory.d.ts"), text),
 );

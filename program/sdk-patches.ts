@@ -55,7 +55,7 @@ export function usePlainStacks(): () => void {
 
 /**
  * For a process that runs no code but Croft's, before it loads the SDK. Everything also works
- * without it. docs/benchmarks.md has what the larger parts save.
+ * without it. docs/developers/benchmarks.md has what the larger parts save.
  */
 export function speedUpProgram(): void {
   // The program ends before V8's optimising compiler has earned its cost.

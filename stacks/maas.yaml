@@ -66,9 +66,9 @@ kubernetes:
   podNetwork: 10.244.0.0/16
   serviceNetwork: 10.96.0.0/16
 
-# This example declares no storage. Releases can keep data on local volumes, NFS or Ceph (docs/volumes.md).
+# This example declares no storage. Releases can keep data on local volumes, NFS or Ceph (docs/guides/volumes.md).
 #
 # Not supported yet:
 # - Configuring the bond and the VLAN, and one address of the Zotac per network: every host connects to the one above.
 #
-# Not tested: a real MaaS, and Ubuntu itself (docs/lab.md#what-is-supported).
+# Not tested: a real MaaS, and Ubuntu itself (docs/developers/lab.md#what-is-supported).

@@ -179,4 +179,4 @@ releases:
 # Not supported yet:
 # - A second UPS, and one that is reached over the network without a NUT server.
 #
-# Not tested: a real UPS, only NUT's simulator (docs/lab.md#what-is-supported).
+# Not tested: a real UPS, only NUT's simulator (docs/developers/lab.md#what-is-supported).

@@ -130,4 +130,4 @@ releases:
 # - Resource limits for the control plane's pods and kube-proxy. Releases from images have `cpu` and `memory`.
 # - Switching a board by its PoE port.
 #
-# Not tested: real boards, Raspberry Pi OS and Ubuntu. arm64 has run only in emulation (docs/lab.md#what-is-supported).
+# Not tested: real boards, Raspberry Pi OS and Ubuntu. arm64 has run only in emulation (docs/developers/lab.md#what-is-supported).

@@ -65,7 +65,7 @@ peers:
     mesh: 10.69.0.100
 
 # What runs here today. To move to WireGuard without losing a connection, write `both`, run `npx croft up`, write
-# `wireguard`, and run it again (docs/mesh.md).
+# `wireguard`, and run it again (docs/guides/remote-access.md).
 mesh:
   kind: tinc
   network: 10.69.0.0/24
@@ -98,7 +98,7 @@ storage:
   # S3-compatible object storage: `pulumi stack output objects` prints its URL.
   objects:
     users: [photos]
-  # A disk for one tower, which the other takes over when you edit `host` (docs/ceph.md#virtual-disks). It needs a
+  # A disk for one tower, which the other takes over when you edit `host` (docs/guides/s3-and-virtual-disks.md#virtual-disks). It needs a
   # kernel, which the hosts of a twin lack: on real machines, remove the two #.
   # virtualDisks:
   #   vault: { size: 100Gi, host: i7, mountPoint: /srv/vault }
@@ -156,4 +156,4 @@ releases:
 # Not supported yet:
 # - Leaving a host out of the copy in the bucket.
 #
-# Not tested: Ubuntu itself (docs/lab.md#what-is-supported).
+# Not tested: Ubuntu itself (docs/developers/lab.md#what-is-supported).

@@ -115,4 +115,4 @@ releases:
 # - Rook, and block devices (RBD) for PersistentVolumeClaims: the volumes of Kafka and Cassandra are folders of the CephFS.
 #   Only a host can mount a block device, with `storage.virtualDisks`.
 #
-# Not tested: Ubuntu itself (docs/lab.md#what-is-supported).
+# Not tested: Ubuntu itself (docs/developers/lab.md#what-is-supported).

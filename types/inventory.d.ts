@@ -50,7 +50,7 @@ export interface Inventory {
        */
       facing?: "home" | "internet";
       /**
-       * Distribution [packages](library.md#packages) to install in addition to those that Croft needs. Removing a package from the list does not uninstall it.
+       * Distribution packages to install in addition to those that Croft needs. Removing a package from the list does not uninstall it.
        */
       packages?: string[];
       /**
@@ -102,7 +102,7 @@ export interface Inventory {
        */
       behind?: string;
       /**
-       * `offline`: Croft skips the host for now. It keeps all its memberships, but nothing new can be created on it, and on a site with `volumes` or `storage` its pods are rescheduled. Before you remove a dead machine, declare it offline and run `npx croft up`. `stopped`: `npx croft up` drains the host, shuts it down and cuts its [power](power.md#one-host). Remove the field to have it powered on again.
+       * `offline`: Croft skips the host for now. It keeps all its memberships, but nothing new can be created on it, and on a site with `volumes` or `storage` its pods are rescheduled. Before you remove a dead machine, declare it offline and run `npx croft up`. `stopped`: `npx croft up` drains the host, shuts it down and cuts its [power](../guides/power.md#one-host). Remove the field to have it powered on again.
        */
       state?: "present" | "offline" | "stopped";
       /**
@@ -110,7 +110,7 @@ export interface Inventory {
        */
       disks?: string[];
       /**
-       * The device that powers the machine on and off ([power.md](power.md)) and meters its power for [monitoring](monitoring.md#power-metering).
+       * The device that powers the machine on and off ([guide](../guides/power.md)) and meters its power for [monitoring](../guides/monitoring.md#metrics-of-applications).
        */
       power?: {
         /**
@@ -163,7 +163,7 @@ export interface Inventory {
        */
       facing?: "home" | "internet";
       /**
-       * Distribution [packages](library.md#packages) to install in addition to those that Croft needs. Removing a package from the list does not uninstall it.
+       * Distribution packages to install in addition to those that Croft needs. Removing a package from the list does not uninstall it.
        */
       packages?: string[];
       /**
@@ -219,11 +219,11 @@ export interface Inventory {
     };
   };
   /**
-   * Whether the hosts [keep the home network out](security.md#firewalls) of the mesh, the pods and the Services. A host with `facing: internet` has its own firewall regardless.
+   * Whether the hosts [keep the home network out](../concepts/security.md#the-defaults) of the mesh, the pods and the Services. A host with `facing: internet` has its own firewall regardless.
    */
   firewall?: boolean;
   /**
-   * Canonical's MaaS, which installs Ubuntu on the hosts that are enlisted in it ([maas.md](maas.md)).
+   * Canonical's MaaS, which installs Ubuntu on the hosts that are enlisted in it ([guide](../guides/maas.md)).
    */
   maas?: {
     /**
@@ -274,7 +274,7 @@ export interface Inventory {
      */
     linkMtu?: number;
     /**
-     * Public name or address of the router at home, through which `peers` [reach the mesh](web.md#without-a-rented-server). The preview says which ports the router must forward.
+     * Public name or address of the router at home, through which `peers` [reach the mesh](../guides/remote-access.md). The preview says which ports the router must forward.
      */
     endpoint?: string;
     /**
@@ -351,23 +351,23 @@ export interface Inventory {
      */
     metricsServer?: boolean;
     /**
-     * Whether to enforce NetworkPolicies, and to [isolate the releases](network-policies.md) from each other and the public ones from the home network.
+     * Whether to enforce NetworkPolicies, and to [isolate the releases](../guides/network-policies.md) from each other and the public ones from the home network.
      */
     networkPolicies?: boolean;
     /**
-     * Whether `networkPolicies` also [isolates each chart](network-policies.md#charts).
+     * Whether `networkPolicies` also isolates each chart.
      */
     chartPolicies?: boolean;
     /**
-     * How many releases are [installed at a time](applications.md#order-of-installation). Write 2 for a Raspberry Pi, and up to 8 for several PCs. It is required on a site with charts.
+     * How many releases are installed at a time. Write 2 for a Raspberry Pi, and up to 8 for several PCs. It is required on a site with charts.
      */
     parallelReleases?: number;
     /**
-     * Whether to [harden the cluster](security.md#hardening): encrypted Secrets, an audit log, no profiling, and strict file modes.
+     * Whether to harden the cluster: encrypted Secrets, an audit log, no profiling, and strict file modes.
      */
     hardened?: boolean;
     /**
-     * More flags of the API server, without their dashes. They are [rolled out](operating.md#options-of-the-api-server-and-the-kubelet) one node at a time, and undone if the first server does not start with them.
+     * More flags of the API server, without their dashes. They are rolled out one node at a time, and undone if the first server does not start with them.
      */
     apiServerArgs?: {
       [k: string]: string | number | boolean;
@@ -396,7 +396,7 @@ export interface Inventory {
      */
     replicas?: number;
     /**
-     * Only with two storage hosts: the host of the third Ceph monitor, or `false` for a single monitor. By default, Croft chooses one ([ceph.md](ceph.md#two-storage-hosts)).
+     * Only with two storage hosts: the host of the third Ceph monitor, or `false` for a single monitor. By default, Croft chooses one ([guide](../guides/ceph.md#two-storage-hosts)).
      */
     tiebreaker?: string | false;
     /**
@@ -431,7 +431,7 @@ export interface Inventory {
       peers?: string[];
     };
     /**
-     * [Automatic failover](ceph.md#failover): a node that is lost is fenced off the CephFS, and its pods start on other nodes. Write `{}` for the defaults.
+     * [Automatic failover](../guides/ceph.md#failover): a node that is lost is fenced off the CephFS, and its pods start on other nodes. Write `{}` for the defaults.
      */
     failover?: {
       /**
@@ -440,7 +440,7 @@ export interface Inventory {
       afterSeconds?: number;
     };
     /**
-     * S3-compatible [object storage](ceph.md#object-storage). Removing this section does not delete the buckets, unless `erase` lists the site's name.
+     * S3-compatible [object storage](../guides/s3-and-virtual-disks.md#object-storage). Removing this section does not delete the buckets, unless `erase` lists the site's name.
      */
     objects?: {
       /**
@@ -449,7 +449,7 @@ export interface Inventory {
       users?: string[];
     };
     /**
-     * Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](ceph.md#virtual-disks)). Removing an entry does not delete its data, unless `erase` lists its name or the site's name.
+     * Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](../guides/s3-and-virtual-disks.md#virtual-disks)). Removing an entry does not delete its data, unless `erase` lists its name or the site's name.
      */
     virtualDisks?: {
       /**
@@ -505,15 +505,15 @@ export interface Inventory {
      */
     erase?: string[];
     /**
-     * Makes the volumes of releases from images [local](volumes.md#local-volumes), unless they say `local: false`. A container with such a volume and without a `host` runs on this worker, and the release's other containers run beside it.
+     * Makes the volumes of releases from images [local](../concepts/data.md#where-data-are), unless they say `local: false`. A container with such a volume and without a `host` runs on this worker, and the release's other containers run beside it.
      */
     defaultHost?: string;
     /**
-     * Whether the [claims of charts](volumes.md#the-claims-of-charts) are local volumes on the `defaultHost` too.
+     * Whether the claims of charts are local volumes on the `defaultHost` too.
      */
     localCharts?: boolean;
     /**
-     * Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](data-safety.md#a-volume-that-would-be-left-behind), even though it then starts empty. Their data stay on disk. `NAMESPACE/POD.UID`, as its refusal prints it, gives up a pod's [data outside its volumes](data-safety.md#data-outside-volumes), and `RELEASE/CONTAINER` those that a new volume hides.
+     * Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](../concepts/data.md#edits-that-would-lose-data), even though it then starts empty. Their data stay on disk. `NAMESPACE/POD.UID`, as its refusal prints it, gives up a pod's [data outside its volumes](../concepts/data.md#data-outside-volumes), and `RELEASE/CONTAINER` those that a new volume hides.
      */
     abandon?: string[];
   };
@@ -532,7 +532,7 @@ export interface Inventory {
     };
   };
   /**
-   * Where the images of containers with `build` are [built](builds.md). They do not need this section.
+   * Where the images of containers with `build` are [built](../guides/builds.md). They do not need this section.
    */
   builds?: {
     /**
@@ -598,11 +598,11 @@ export interface Inventory {
      */
     from?: "home" | "internet";
     /**
-     * Further networks whose clients count as being at home, such as [Tailscale's](web.md#tailscale), in CIDR notation.
+     * Further networks whose clients count as being at home, such as [Tailscale's](../guides/remote-access.md#tailscale), in CIDR notation.
      */
     homeNetworks?: string[];
     /**
-     * The release that is the connector of a [tunnel](web.md#a-tunnel), such as cloudflared. It reaches only the routes with `from: internet`.
+     * The release that is the connector of a [tunnel](../guides/publishing.md), such as cloudflared. It reaches only the routes with `from: internet`.
      */
     tunnel?: string;
     /**
@@ -629,7 +629,7 @@ export interface Inventory {
      */
     logins?: {
       /**
-       * Asks for a [login](web.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is enough to enable it.
+       * Asks for a [login](../guides/web-access.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is enough to enable it.
        */
       [k: string]: {
         /**
@@ -731,7 +731,7 @@ export interface Inventory {
       };
     };
     /**
-     * Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs](monitoring.md#logs)).
+     * Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs](../guides/monitoring.md#logs)).
      */
     logs?: {
       /**
@@ -753,7 +753,7 @@ export interface Inventory {
     grafana?: boolean;
   };
   /**
-   * Nightly encrypted Borg backups of every host. They require a passphrase ([backups.md](backups.md)).
+   * Nightly encrypted Borg backups of every host. They require a passphrase ([guide](../guides/backups.md)).
    */
   backups?: {
     /**
@@ -804,13 +804,13 @@ export interface Inventory {
           [k: string]: string;
         };
         /**
-         * Shell commands that `npx croft drill` runs in its copy of the release, by container name. The drill fails if one of them does ([application-upgrades.md](application-upgrades.md#drills)).
+         * Shell commands that `npx croft drill` runs in its copy of the release, by container name. The drill fails if one of them does ([guide](../guides/application-upgrades.md#drills)).
          */
         check?: {
           [k: string]: string;
         };
         /**
-         * How volumes are copied, by a volume's name or its `path`: `paused` for a database, `stopped` to replace its pods for the copy, `live` for a [library](backups.md#large-volumes) that is copied while the release runs, and `none` for a cache. The default is `paused`, and `live` for [a `path`](backups.md#paths) that several releases write.
+         * How volumes are copied, by a volume's name or its `path`: `paused` for a database, `stopped` to replace its pods for the copy, `live` for a [library](../guides/backups.md#large-volumes) that is copied while the release runs, and `none` for a cache. The default is `paused`, and `live` for [a `path`](../guides/backups.md#large-volumes) that several releases write.
          */
         volumes?: {
           [k: string]: "paused" | "stopped" | "live" | "none";
@@ -818,7 +818,7 @@ export interface Inventory {
       };
     };
     /**
-     * An S3 bucket that gets a copy of the repositories every day. Only for a `to` in the site. Its keys are secrets of the stack ([backup-copy.md](backup-copy.md)).
+     * An S3 bucket that gets a copy of the repositories every day. Only for a `to` in the site. Its keys are secrets of the stack ([guide](../guides/backup-copy.md)).
      */
     copyTo?: {
       /**
@@ -853,7 +853,7 @@ export interface Inventory {
     };
   };
   /**
-   * Custom [scripts](library.md#packages-and-scripts), by name, for anything that the inventory has no field for. Each host runs them in the order listed.
+   * Custom [scripts](../guides/hosts.md), by name, for anything that the inventory has no field for. Each host runs them in the order listed.
    */
   scripts?: {
     /**
@@ -887,7 +887,7 @@ export interface Inventory {
     };
   };
   /**
-   * A [UPS](power.md#ups), monitored by NUT. In a long power outage the hosts shut down in order, and they start again when it ends. It needs the stack's secret `upsPassword`.
+   * A [UPS](../guides/ups.md), monitored by NUT. In a long power outage the hosts shut down in order, and they start again when it ends. It needs the stack's secret `upsPassword`.
    */
   ups?: {
     /**
@@ -971,7 +971,7 @@ export interface Release {
    */
   namespace?: string;
   /**
-   * Path of a chart directory, a .tgz or a [folder of manifests](charts.md#plain-manifests), relative to the project, or the URL of a published chart, which also requires `version`. The URL is either an OCI reference (`oci://registry.example.org/charts/wiki`) or a repository's URL followed by the chart's name (`https://charts.example.org/wiki`). Croft passes `global.chartDigest` to a chart in the project, so its values.schema.json must allow `global` if it forbids unknown values.
+   * Path of a chart directory, a .tgz or a folder of manifests, relative to the project, or the URL of a published chart, which also requires `version`. The URL is either an OCI reference (`oci://registry.example.org/charts/wiki`) or a repository's URL followed by the chart's name (`https://charts.example.org/wiki`). Croft passes `global.chartDigest` to a chart in the project, so its values.schema.json must allow `global` if it forbids unknown values.
    */
   chart?: string;
   /**
@@ -983,7 +983,7 @@ export interface Release {
    */
   image?: string;
   /**
-   * A folder with a Dockerfile, relative to the project, instead of an `image`. A worker [builds](builds.md) it whenever its content has changed. The mapping form has the folder as `context`, and accepts `dockerfile`, `args` and `target` as in Docker Compose. Its `pin` names an earlier build to run instead.
+   * A folder with a Dockerfile, relative to the project, instead of an `image`. A worker [builds](../guides/builds.md) it whenever its content has changed. The mapping form has the folder as `context`, and accepts `dockerfile`, `args` and `target` as in Docker Compose. Its `pin` names an earlier build to run instead.
    */
   build?:
     | string
@@ -1017,7 +1017,7 @@ export interface Release {
     [k: string]: string;
   };
   /**
-   * Makes the container [trust the site's own CA](web.md#trusting-the-ca-in-containers), besides the public ones.
+   * Makes the container trust the site's own CA, besides the public ones.
    */
   trustSiteCa?: boolean;
   /**
@@ -1025,7 +1025,7 @@ export interface Release {
    */
   ports?: (number | string)[];
   /**
-   * Makes Prometheus [scrape the container, or a Service of the chart](monitoring.md#metrics-of-applications).
+   * Makes Prometheus [scrape the container, or a Service of the chart](../guides/monitoring.md#metrics-of-applications).
    */
   metrics?: {
     /**
@@ -1042,7 +1042,7 @@ export interface Release {
     service?: string;
   };
   /**
-   * Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](volumes.md#a-second-disk) there. `{ path: /srv/home/films }` mounts a folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.
+   * Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.
    */
   volumes?: {
     [k: string]:
@@ -1061,7 +1061,7 @@ export interface Release {
    */
   memory?: string;
   /**
-   * [Memory request](applications.md#memory-requests): how much of its node's memory is set aside for the container. It cannot exceed `memory`.
+   * Memory request: how much of its node's memory is set aside for the container. It cannot exceed `memory`.
    */
   memoryRequest?: string;
   /**
@@ -1130,7 +1130,7 @@ export interface Release {
       }
     | "none";
   /**
-   * [Restarts the container](applications.md#an-application-that-hangs) when its `healthcheck` has failed for this long. It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.
+   * Restarts the container when its `healthcheck` has failed for this long. It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.
    */
   liveness?: number | string;
   /**
@@ -1138,7 +1138,7 @@ export interface Release {
    */
   stopTimeout?: number | string;
   /**
-   * The worker to run on. By default, any worker. For a chart, the worker whose disk has [its claims](volumes.md#the-claims-of-charts).
+   * The worker to run on. By default, any worker. For a chart, the worker whose disk has its claims.
    */
   host?: string;
   /**
@@ -1154,7 +1154,7 @@ export interface Release {
    */
   runBefore?: string;
   /**
-   * Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a [scheduled job](applications.md#scheduled-jobs), which runs to completion at these times.
+   * Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a [scheduled job](../guides/applications.md#scheduled-jobs), which runs to completion at these times.
    */
   schedule?: string;
   /**
@@ -1174,7 +1174,7 @@ export interface Release {
        */
       image?: string;
       /**
-       * A folder with a Dockerfile, relative to the project, instead of an `image`. A worker [builds](builds.md) it whenever its content has changed. The mapping form has the folder as `context`, and accepts `dockerfile`, `args` and `target` as in Docker Compose. Its `pin` names an earlier build to run instead.
+       * A folder with a Dockerfile, relative to the project, instead of an `image`. A worker [builds](../guides/builds.md) it whenever its content has changed. The mapping form has the folder as `context`, and accepts `dockerfile`, `args` and `target` as in Docker Compose. Its `pin` names an earlier build to run instead.
        */
       build?:
         | string
@@ -1208,7 +1208,7 @@ export interface Release {
         [k: string]: string;
       };
       /**
-       * Makes the container [trust the site's own CA](web.md#trusting-the-ca-in-containers), besides the public ones.
+       * Makes the container trust the site's own CA, besides the public ones.
        */
       trustSiteCa?: boolean;
       /**
@@ -1216,7 +1216,7 @@ export interface Release {
        */
       ports?: (number | string)[];
       /**
-       * Makes Prometheus [scrape the container](monitoring.md#metrics-of-applications).
+       * Makes Prometheus [scrape the container](../guides/monitoring.md#metrics-of-applications).
        */
       metrics?: {
         /**
@@ -1229,7 +1229,7 @@ export interface Release {
         path?: string;
       };
       /**
-       * Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](volumes.md#a-second-disk) there. `{ path: /srv/home/films }` mounts a folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.
+       * Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.
        */
       volumes?: {
         [k: string]:
@@ -1248,7 +1248,7 @@ export interface Release {
        */
       memory?: string;
       /**
-       * [Memory request](applications.md#memory-requests): how much of its node's memory is set aside for the container. It cannot exceed `memory`.
+       * Memory request: how much of its node's memory is set aside for the container. It cannot exceed `memory`.
        */
       memoryRequest?: string;
       /**
@@ -1317,7 +1317,7 @@ export interface Release {
           }
         | "none";
       /**
-       * [Restarts the container](applications.md#an-application-that-hangs) when its `healthcheck` has failed for this long. It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.
+       * Restarts the container when its `healthcheck` has failed for this long. It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.
        */
       liveness?: number | string;
       /**
@@ -1325,7 +1325,7 @@ export interface Release {
        */
       stopTimeout?: number | string;
       /**
-       * The worker to run on. By default, any worker. For a chart, the worker whose disk has [its claims](volumes.md#the-claims-of-charts).
+       * The worker to run on. By default, any worker. For a chart, the worker whose disk has its claims.
        */
       host?: string;
       /**
@@ -1341,7 +1341,7 @@ export interface Release {
        */
       runBefore?: string;
       /**
-       * Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a [scheduled job](applications.md#scheduled-jobs), which runs to completion at these times.
+       * Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a [scheduled job](../guides/applications.md#scheduled-jobs), which runs to completion at these times.
        */
       schedule?: string;
       /**
@@ -1367,15 +1367,15 @@ export interface Release {
    */
   valuesFiles?: string[];
   /**
-   * Who may visit the chart's [own Ingresses](charts.md#a-charts-own-ingress). It requires a `web` section.
+   * Who may visit the chart's [own Ingresses](../guides/charts.md#what-croft-adds-to-helm). It requires a `web` section.
    */
   ingressFrom?: "home" | "internet";
   /**
-   * Mount point or folder of [another disk](volumes.md#a-second-disk), which gets the chart's claims.
+   * Mount point or folder of [another disk](../guides/volumes.md), which gets the chart's claims.
    */
   disk?: string;
   /**
-   * `false` for a chart that [cannot be rendered](charts.md#how-charts-are-rendered) before it is installed.
+   * `false` for a chart that [cannot be rendered](../guides/charts.md#a-chart-that-cannot-be-rendered) before it is installed.
    */
   prerender?: boolean;
   /**
@@ -1478,7 +1478,7 @@ export interface Release {
          */
         from?: "home" | "internet";
         /**
-         * Asks for a [login](web.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is enough to enable it.
+         * Asks for a [login](../guides/web-access.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is enough to enable it.
          */
         login?: {
           /**
@@ -1509,7 +1509,7 @@ export interface Release {
          */
         from?: "home" | "internet";
         /**
-         * Asks for a [login](web.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is enough to enable it.
+         * Asks for a [login](../guides/web-access.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is enough to enable it.
          */
         login?: {
           /**
@@ -1519,7 +1519,7 @@ export interface Release {
         };
       }[];
   /**
-   * Exceptions to the [isolation](network-policies.md) of a release.
+   * Exceptions to the [isolation](../guides/network-policies.md) of a release.
    */
   networkPolicy?: {
     /**
@@ -1540,7 +1540,7 @@ export interface Release {
     toHome?: boolean;
   };
   /**
-   * Risks that are intended, so that Croft neither reports nor prevents them ([data-safety.md](data-safety.md)).
+   * Risks that are intended, so that Croft neither reports nor prevents them ([guide](../concepts/data.md)).
    */
   allow?: (
     | "forced-stop"

@@ -32,7 +32,7 @@ jobs:
           if gh release view "$GITHUB_REF_NAME" >/dev/null; then
             gh release upload "$GITHUB_REF_NAME" croft-*.tgz
           else
-            gh release create "$GITHUB_REF_NAME" croft-*.tgz --verify-tag --notes "To upgrade a site, follow docs/upgrading.md."
+            gh release create "$GITHUB_REF_NAME" croft-*.tgz --verify-tag --notes "To upgrade a site, follow CHANGELOG.md."
           fi
         env:
           GH_TOKEN: ${{ github.token }}

@@ -10,7 +10,7 @@ export function replacementFault(site: Site, hosts: readonly Host[]): string | u
   const all = withRole(site, "control-plane");
   const staying = all.filter((host) => !hosts.includes(host));
   return staying.length > 0 && 2 * staying.length <= all.length
-    ? `etcd has no quorum with ${listNames(staying)} alone; follow "Most control planes are lost" in docs/recovery.md`
+    ? `etcd has no quorum with ${listNames(staying)} alone; follow docs/recovery/lost-site.md#most-control-planes-are-lost`
     : undefined;
 }
 
@@ -80,6 +80,6 @@ export function ownersSteps(site: Site, before: Host, leftBehind: readonly strin
       ].join("\n      "),
     secrets.length > 0 &&
       `${leftBehind.length > 0 ? "Only then, erase" : "Erase"} the former disk of ${name}, which has ${new Intl.ListFormat("en").format(secrets)}. If somebody else has it, revoke the passwords and tokens ` +
-        'that the site uses at other services, and see "What a thief gets" in docs/recovery.md.',
+        "that the site uses at other services, and see docs/recovery/lost-workstation.md#what-a-thief-gets.",
   ].filter((line) => typeof line === "string");
 }

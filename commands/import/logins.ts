@@ -36,6 +36,6 @@ export function reportHeaderLogin(
     ? ""
     : ", and keep other pods out by removing `networkPolicies: false`";
   member.warn(
-    `${variable} lets a request header log in as any user; switch that off, or give its \`page\` a \`login\` with \`web.forwardAuth\`${isolation} before it trusts the new proxy (docs/migrating-from-compose.md#logins-by-header)`,
+    `${variable} lets a request header log in as any user; switch that off, or give its \`page\` a \`login\` with \`web.forwardAuth\`${isolation} before it trusts the new proxy (docs/start/migrating-from-compose.md#logins-by-header)`,
   );
 }

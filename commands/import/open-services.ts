@@ -56,7 +56,7 @@ export function reportOpenServices({ members, texts }: OpenArgs): void {
       : isUsed && !/\$\(secret:|pass(word|wd)|requirepass/i.test(settings);
     if (hasNone || unlocked.test(settings))
       note(
-        "seems to have no password, and every pod of the cluster can now reach it (docs/security.md)",
+        "seems to have no password, and every pod of the cluster can now reach it (docs/guides/network-policies.md)",
       );
   }
 }

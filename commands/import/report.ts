@@ -97,7 +97,7 @@ function nextSteps(plan: ImportPlan, { stack, old }: ReportArgs): string[] {
         : ""),
     ...hint(
       () => true,
-      "Copy the data, stop the old containers, and copy again (docs/migrating-from-compose.md).",
+      "Copy the data, stop the old containers, and copy again (docs/start/migrating-from-compose.md).",
     ),
     ...hint(
       () => !old,

@@ -38,7 +38,7 @@ export function planAdmissions(args: SharedNetworkArgs): Admission[] {
     const found = [...serversOf(member, args), ...clientsOf(member, args)];
     if (found.length === 0)
       member.note(
-        `no other release is known to use its network ${shared.join(", ")}; add those that connect to it to \`networkPolicy.from\` (docs/network-policies.md)`,
+        `no other release is known to use its network ${shared.join(", ")}; add those that connect to it to \`networkPolicy.from\` (docs/guides/network-policies.md)`,
       );
     return found;
   });

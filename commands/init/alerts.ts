@@ -8,7 +8,7 @@ export const receiverForms = `  https://ntfy.sh/TOPIC  a topic of any ntfy serve
   webhook                a webhook, or ntfy with a login and ?template=alertmanager. \`up\` asks for its URL, and stores it encrypted
   discord                likewise
   telegram:CHAT_ID       \`up\` asks for the bot's token
-  none                   no monitoring. docs/monitoring.md shows how to add it later, also with mail`;
+  none                   no monitoring. docs/guides/monitoring.md shows how to add it later, also with mail`;
 
 /**
  * @returns undefined for "none"

@@ -48,7 +48,7 @@ export async function chooseBackups(
       validate(choice);
       const warning = (await isBesideData(to, machines, pool))
         ? `${to} is on the same disk as the applications' data. It undoes mistakes and failed upgrades, but\n` +
-          "  it is lost with that disk. Choose another disk or machine, or add a copy in an S3 bucket (docs/backup-copy.md)."
+          "  it is lost with that disk. Choose another disk or machine, or add a copy in an S3 bucket (docs/guides/backup-copy.md)."
         : await sizeWarning(to, machines, found, pool);
       if (warning === undefined) return choice;
       say(`warning: ${warning}`);

@@ -145,7 +145,7 @@ function renderInventory(
   const someAway = machines.some(({ address }) => isPublic(address));
   return [
     `# yaml-language-server: $schema=${schema}
-# The inventory of ${site}. node_modules/croft/docs/inventory.md describes every field.
+# The inventory of ${site}. node_modules/croft/docs/reference/inventory.md describes every field.
 site: ${site}
 
 # The format of this file: a firewall, a hardened cluster, isolated releases, private web apps and backups of every release.

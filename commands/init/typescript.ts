@@ -6,7 +6,7 @@ import { command } from "../../inventory/suggest";
 import { UsageError } from "../command-line";
 import type { Files } from "./files";
 
-const program = `// The program that Pulumi runs. The site is described in stacks/, and node_modules/croft/docs/library.md has examples.
+const program = `// The program that Pulumi runs. The site is described in stacks/, and node_modules/croft/docs/guides/typescript.md has examples.
 import { datacentre } from "croft/sdk";
 
 const home = datacentre();

@@ -39,7 +39,7 @@ export function describeGaps(all: readonly Checked[]): string | undefined {
     ...(damaged.length === 0
       ? []
       : [
-          `${counted(damaged.length, "damaged file")} of ${name} could not be restored (docs/backups.md#a-damaged-repository)`,
+          `${counted(damaged.length, "damaged file")} of ${name} could not be restored (docs/recovery/repositories.md#a-damaged-repository)`,
         ]),
   ]);
   return gaps.length === 0 ? undefined : gaps.join(", and ");

@@ -74,7 +74,7 @@ function dnsStep(site: Site, { route: { host }, address, resolved }: LastMile): 
   return [
     problem,
     `In your router's DHCP settings, hand out ${servers.join(" and ")} for DNS, and reconnect this workstation.`,
-    "Leave the router's own upstream servers as they are (docs/mesh.md#dns).",
+    "Leave the router's own upstream servers as they are (docs/guides/dns.md).",
   ];
 }
 
@@ -94,7 +94,7 @@ function trustStep(site: Site, platform: string): string[] {
 }
 
 /**
- * All that docs/recovery.md needs from outside the site.
+ * All that docs/recovery/README.md needs from outside the site.
  * @param passphrase of the backups, or how to get it
  */
 export function renderRecoveryNote(site: Site, passphrase: string): string[] {
@@ -107,7 +107,7 @@ export function renderRecoveryNote(site: Site, passphrase: string): string[] {
   const bucket = planCopy(site)?.bucket;
   const region = bucket?.region ? ` --region ${bucket.region}` : "";
   return [
-    "Write these down, and keep them away from this workstation and the site. docs/recovery.md needs all of them:",
+    "Write these down, and keep them away from this workstation and the site. docs/recovery/README.md needs all of them:",
     "  the passphrase of the stack",
     `  the passphrase of the backups: ${passphrase}`,
     `  a login to each machine${server ? "" : " and to the backup server"} that works without this workstation: a password, or a spare SSH key`,

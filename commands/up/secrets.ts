@@ -151,7 +151,7 @@ async function refuseLostSecrets(
           `\`${command("secret", `set ${backupSetting}`)}\` takes the passphrase that you wrote down.`,
         ]
       : []),
-    "To begin without the old data, move them away, or see docs/recovery.md#the-stack-file-is-lost",
+    "To begin without the old data, move them away, or see docs/recovery/lost-workstation.md#the-stack-file-is-lost",
   ];
   throw new UsageError([...lost, advice.join(" ")].join("\n"));
 }

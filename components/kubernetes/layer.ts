@@ -29,7 +29,7 @@ const kubeProxyHealthPort = 10256;
 /**
  * What a host with these roles needs to become a node. kubeadm refuses a control plane with one
  * CPU. The binaries and images must leave the space below which the kubelet evicts pods;
- * docs/benchmarks.md has their size.
+ * docs/developers/benchmarks.md has their size.
  */
 function nodeDemand(roles: readonly string[]): Demand {
   if (roles.includes("control-plane")) return { cpus: 2, freeGiB: leastFreeGibibytes + 3 };

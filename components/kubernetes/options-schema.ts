@@ -54,7 +54,7 @@ export const optionFields = {
     .boolean()
     .default(true)
     .describe(
-      "Whether to [harden the cluster](security.md#hardening): encrypted Secrets, an audit log, no profiling, and strict " +
+      "Whether to harden the cluster: encrypted Secrets, an audit log, no profiling, and strict " +
         "file modes.",
     )
     .meta({ examples: [false] }),
@@ -63,7 +63,7 @@ export const optionFields = {
     .superRefine(eachEntry(flagReason))
     .optional()
     .describe(
-      "More flags of the API server, without their dashes. They are [rolled out](operating.md#options-of-the-api-server-and-the-kubelet) " +
+      "More flags of the API server, without their dashes. They are rolled out " +
         "one node at a time, and undone if the first server does not start with them.",
     )
     .meta({ examples: [{ "oidc-issuer-url": "https://id.example.org", "oidc-client-id": "k8s" }] }),

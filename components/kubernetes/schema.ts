@@ -26,7 +26,7 @@ function unknownImages(version: string): string | undefined {
   const known = Object.keys(kubeadmImages).join(", ");
   const isNewer = Object.keys(kubeadmImages).every((minor) => isOlder(minor, version));
   const why = isNewer
-    ? "is too new for this Croft; upgrade Croft as docs/upgrading.md says, or"
+    ? "is too new for this Croft; upgrade Croft as its CHANGELOG.md says, or"
     : "needs images that Croft does not know;";
   return `${version} ${why} write a version of ${known}, like ${exampleVersion}`;
 }
@@ -90,14 +90,14 @@ const schema = z
       .boolean()
       .default(true)
       .describe(
-        "Whether to enforce NetworkPolicies, and to [isolate the releases](network-policies.md) from each " +
+        "Whether to enforce NetworkPolicies, and to [isolate the releases](../guides/network-policies.md) from each " +
           "other and the public ones from the home network.",
       )
       .meta({ examples: [false] }),
     chartPolicies: z
       .boolean()
       .default(true)
-      .describe("Whether `networkPolicies` also [isolates each chart](network-policies.md#charts).")
+      .describe("Whether `networkPolicies` also isolates each chart.")
       .meta({ examples: [false] }),
     parallelReleases: z
       .int()
@@ -105,7 +105,7 @@ const schema = z
       .max(100)
       .default(defaults.parallelReleases)
       .describe(
-        "How many releases are [installed at a time](applications.md#order-of-installation). Write 2 for a Raspberry Pi, and up " +
+        "How many releases are installed at a time. Write 2 for a Raspberry Pi, and up " +
           "to 8 for several PCs. It is required on a site with charts.",
       )
       .meta({ examples: [4] }),

@@ -45,7 +45,7 @@ export const endpointFields = {
     .optional()
     .describe(
       "Public name or address of the router at home, through which `peers` [reach the " +
-        "mesh](web.md#without-a-rented-server). The preview says which ports the router must forward.",
+        "mesh](../guides/remote-access.md). The preview says which ports the router must forward.",
     )
     .meta({ examples: ["home.example.org"] }),
   endpointHost: z

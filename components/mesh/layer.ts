@@ -46,7 +46,7 @@ export const meshLayer: Layer = {
   networks: meshNetworks,
   preparation: prepareMesh,
   secrets: {
-    dynamicDnsPassword: "Password or token for [dynamic DNS](web.md#dynamic-dns).",
+    dynamicDnsPassword: "Password or token for [dynamic DNS](../guides/remote-access.md).",
   },
   secretFaults: dynamicDnsFaults,
   health: { mesh: meshTopic },

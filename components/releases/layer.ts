@@ -34,8 +34,8 @@ export const releasesLayer: Layer = {
   findings: releasesFindings,
   secrets: {
     secretSeed:
-      "The seed of all [`generated` secrets](applications.md#secrets) of releases. Never change it.",
-    "RELEASE.NAME": "The value of a release's [`given` secret](applications.md#secrets).",
+      "The seed of all [`generated` secrets](../guides/applications.md#secrets) of releases. Never change it.",
+    "RELEASE.NAME": "The value of a release's [`given` secret](../guides/applications.md#secrets).",
   },
   secretFaults: secretValueFaults,
   downloadFaults: (site, sources) => [...chartFaults(site, sources), ...imageFaults(site, sources)],

@@ -90,7 +90,7 @@ const release = z
     chart: chart
       .optional()
       .describe(
-        "Path of a chart directory, a .tgz or a [folder of manifests](charts.md#plain-manifests), relative to the project, or the URL of a published chart, which also " +
+        "Path of a chart directory, a .tgz or a folder of manifests, relative to the project, or the URL of a published chart, which also " +
           "requires `version`. The URL is either an OCI reference (`oci://registry.example.org/charts/wiki`) or a " +
           "repository's URL followed by the chart's name (`https://charts.example.org/wiki`). Croft passes " +
           "`global.chartDigest` to a chart in the project, so its values.schema.json must allow `global` if it forbids " +

@@ -51,7 +51,7 @@ const script = z
 const schema = named(script)
   .optional()
   .describe(
-    "Custom [scripts](library.md#packages-and-scripts), by name, for anything that the inventory has no field for. Each host runs them " +
+    "Custom [scripts](../guides/hosts.md), by name, for anything that the inventory has no field for. Each host runs them " +
       "in the order listed.",
   );
 

@@ -99,7 +99,7 @@ const schema = z
       .optional()
       .describe(
         "Only with two storage hosts: the host of the third Ceph monitor, or `false` for a single monitor. By " +
-          "default, Croft chooses one ([ceph.md](ceph.md#two-storage-hosts)).",
+          "default, Croft chooses one ([guide](../guides/ceph.md#two-storage-hosts)).",
       )
       .meta({ examples: ["edge"] }),
     filesystem: z
@@ -146,7 +146,7 @@ const schema = z
       })
       .optional()
       .describe(
-        "[Automatic failover](ceph.md#failover): a node that is lost is fenced off the CephFS, and its pods start on other " +
+        "[Automatic failover](../guides/ceph.md#failover): a node that is lost is fenced off the CephFS, and its pods start on other " +
           "nodes. Write `{}` for the defaults.",
       ),
     objects: z
@@ -162,14 +162,14 @@ const schema = z
       })
       .optional()
       .describe(
-        "S3-compatible [object storage](ceph.md#object-storage). Removing this section does not delete " +
+        "S3-compatible [object storage](../guides/s3-and-virtual-disks.md#object-storage). Removing this section does not delete " +
           "the buckets, unless `erase` lists the site's name.",
       ),
     virtualDisks: z
       .record(z.string(), virtualDisk)
       .optional()
       .describe(
-        "Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](ceph.md#virtual-disks)). " +
+        "Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](../guides/s3-and-virtual-disks.md#virtual-disks)). " +
           "Removing an entry does not delete its data, unless `erase` lists its name or the site's name.",
       )
       .meta({ examples: [{ vault: { size: "100Gi", host: "nas", mountPoint: "/srv/vault" } }] }),

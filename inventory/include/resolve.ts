@@ -11,7 +11,7 @@ export const includeField = z
   .array(relativePath)
   .optional()
   .describe(
-    "[Files that this one builds on](stacks.md), in YAML or TypeScript and relative to the project. Later ones win, and " +
+    "[Files that this one builds on](../guides/stacks.md), in YAML or TypeScript and relative to the project. Later ones win, and " +
       "this one wins over all. Mappings are merged, lists are replaced, and `null` removes an entry, except in `values`.",
   )
   .meta({ examples: [["stacks/shared.yaml"]] });

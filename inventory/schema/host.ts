@@ -66,7 +66,7 @@ const shared = {
     .array(debianPackage)
     .optional()
     .describe(
-      "Distribution [packages](library.md#packages) to install in addition to those that Croft needs. Removing a " +
+      "Distribution packages to install in addition to those that Croft needs. Removing a " +
         "package from the list does not uninstall it.",
     )
     .meta({ examples: [["htop", "vim"]] }),
@@ -160,7 +160,7 @@ export const host = z
         "`offline`: Croft skips the host for now. It keeps all its memberships, but nothing new can be created on it, " +
           "and on a site with `volumes` or `storage` its pods are rescheduled. Before you remove a dead machine, declare it offline " +
           "and run `npx croft up`. `stopped`: `npx croft up` drains the host, shuts it down and cuts its " +
-          "[power](power.md#one-host). Remove the field to have it powered on again.",
+          "[power](../guides/power.md#one-host). Remove the field to have it powered on again.",
       )
       .meta({ default: defaults.state }),
     disks: z

@@ -69,7 +69,7 @@ const before = {
     .boolean()
     .optional()
     .describe(
-      "Whether the hosts [keep the home network out](security.md#firewalls) of the mesh, the pods and the Services. " +
+      "Whether the hosts [keep the home network out](../concepts/security.md#the-defaults) of the mesh, the pods and the Services. " +
         "A host with `facing: internet` has its own firewall regardless.",
     )
     .meta({ default: true, examples: [false] }),

@@ -76,8 +76,8 @@ export const power = z
       .meta({ examples: ["admin"] }),
   })
   .describe(
-    "The device that powers the machine on and off ([power.md](power.md)) and meters its power for " +
-      "[monitoring](monitoring.md#power-metering).",
+    "The device that powers the machine on and off ([guide](../guides/power.md)) and meters its power for " +
+      "[monitoring](../guides/monitoring.md#metrics-of-applications).",
   );
 
 export type PowerConfig = z.infer<typeof power>;

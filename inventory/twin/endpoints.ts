@@ -1,5 +1,5 @@
 /**
- * What a twin does with each field of the inventory that leads out of the site. docs/lab.md has the
+ * What a twin does with each field of the inventory that leads out of the site. docs/developers/lab.md has the
  * same list.
  */
 import type { Finding } from "../fault";

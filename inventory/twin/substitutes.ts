@@ -1,5 +1,5 @@
 /**
- * What a twin has in place of the things that its workstation cannot provide. docs/lab.md has the
+ * What a twin has in place of the things that its workstation cannot provide. docs/developers/lab.md has the
  * same list.
  */
 import { parseImage, taggedImage } from "../image-reference";

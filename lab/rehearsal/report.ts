@@ -25,7 +25,7 @@ export function renderReport(rehearsal: Rehearsal): string {
         `${totalSeconds.toFixed(1)} s in total, ${longestSeconds.toFixed(1)} s at most`,
     ),
     ...(uninterrupted.length === 0 ? [] : [`  never interrupted: ${uninterrupted.join(", ")}`]),
-    "  The twin's hosts are containers. docs/lab.md lists what they cannot show.",
+    "  The twin's hosts are containers. docs/developers/lab.md lists what they cannot show.",
     "",
   ].join("\n");
 }

@@ -68,7 +68,7 @@ export function describeMissedRun(run: RunRecord, state: StackState): string {
       ? "The state of that run lacked this one's last run too, so decide which of the two to keep."
       : "Update your checkout, and get the newer state with `pulumi stack export` there and `pulumi stack import` here.",
     "To go on with this state, run `pulumi up`: it may undo newer changes, and leaves releases that it does not know " +
-      "running unmanaged (docs/operating.md#an-older-state)",
+      "running unmanaged (docs/concepts/state.md#an-older-state)",
   ];
   return printable(sentences.join(" "));
 }

@@ -81,6 +81,6 @@ export function describeRefusal(stack: string, hosts: readonly RecordedHost[]): 
     "  - To move a host here, remove it from the inventory of its stack and run `pulumi up` there, or destroy that stack.",
     "  - If that state is lost, the machine is a clone, or it was off at a `destroy`, take it over. The other stack loses it, and it",
     `    gets this stack's keys. Name only the hosts that you mean: export ${takeOverVariable}=${consents}`,
-    "See docs/operating.md#a-host-belongs-to-one-stack",
+    "See docs/concepts/state.md#a-host-belongs-to-one-stack",
   ].join("\n");
 }

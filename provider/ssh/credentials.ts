@@ -125,7 +125,7 @@ function whyUnusable(file: string): string {
   const isSupported = [file, `${file}.pub`].some((path) => !(readKey(path) instanceof Error));
   return isSupported
     ? `${file} is not in the SSH agent`
-    : `Croft cannot use ${file} (for a FIDO key, see "SSH keys" in docs/security.md)`;
+    : `Croft cannot use ${file} (for a FIDO key, see docs/concepts/security.md#ssh-keys)`;
 }
 
 /** ssh2 leaves out the keys that it cannot use. */

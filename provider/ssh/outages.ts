@@ -54,7 +54,7 @@ export class Outages {
         this.siteOffReported = true;
         return new Error(
           `No host at home answers: the site is switched off ("${command("power", `on --stack ${stack}`)}" switches it on), ` +
-            "or this workstation cannot reach its network. If the machines are lost or have new addresses, see docs/recovery.md",
+            "or this workstation cannot reach its network. If the machines are lost or have new addresses, see docs/recovery/README.md",
         );
       }
     }

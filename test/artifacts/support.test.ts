@@ -11,7 +11,7 @@ const site = {
 test("a version is reported from the day after its last day of support on", () => {
   expect(outOfSupport(site, "2027-06-01")).toEqual([]);
   expect(outOfSupport(site, "2027-06-02")).toEqual([
-    "storage.version: 20.2.5 has been out of support since 2027-06-01; follow docs/upgrading.md",
+    "storage.version: 20.2.5 has been out of support since 2027-06-01; follow docs/guides/upgrading.md",
   ]);
 });
 

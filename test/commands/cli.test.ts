@@ -18,8 +18,10 @@ test("--version prints the package's version", () => {
   expect(output("node", "dist/program/croft.js", "--version")).toBe(`${version}\n`);
 });
 
-test("docs/cli.md is what `npm run docs` writes", async () =>
-  expect(readFileSync(join(root, "docs/cli.md"), "utf8")).toBe(await renderCliReference(root)));
+test("docs/reference/cli.md is what `npm run docs` writes", async () =>
+  expect(readFileSync(join(root, "docs/reference/cli.md"), "utf8")).toBe(
+    await renderCliReference(root),
+  ));
 
 /** Croft and its test runner set these themselves, for their own child processes. */
 const internal =

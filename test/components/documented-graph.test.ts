@@ -7,7 +7,9 @@ import { inventories, recordingOf, stackDocument } from "../support/stacks";
 type Arrow = readonly [from: string, to: string];
 
 const drawn = [
-  ...readFileSync("docs/architecture.md", "utf8").matchAll(/^ +(\w+)(?:\[.*\])? --> (\w+)/gm),
+  ...readFileSync("docs/developers/architecture.md", "utf8").matchAll(
+    /^ +(\w+)(?:\[.*\])? --> (\w+)/gm,
+  ),
 ].map(([, from, to]): Arrow => [from!, to!]);
 
 /** Between the components that the Datacentre creates, by the last part of their types. */
@@ -28,7 +30,7 @@ function arrowsOf({ resources }: Recording): Arrow[] {
 const leadsTo = (from: string, to: string): boolean =>
   drawn.some(([start, next]) => start === from && (next === to || leadsTo(next, to)));
 
-test("docs/architecture.md draws the dependencies between the layers, and no others", async () => {
+test("docs/developers/architecture.md draws the dependencies between the layers, and no others", async () => {
   const real: Arrow[] = [];
   for (const stack of inventories) real.push(...arrowsOf(await recordingOf(stackDocument(stack))));
   const texts = new Set(real.map(String));

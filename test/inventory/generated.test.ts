@@ -19,8 +19,10 @@ test("types/inventory.d.ts is what `npm run docs` writes", async () => {
   );
 });
 
-test("docs/inventory.md is what `npm run docs` writes", () => {
-  expect(readFileSync(join(root, "docs", "inventory.md"), "utf8")).toBe(renderReference(schema));
+test("docs/reference/inventory.md is what `npm run docs` writes", () => {
+  expect(readFileSync(join(root, "docs", "reference", "inventory.md"), "utf8")).toBe(
+    renderReference(schema),
+  );
 });
 
 test.each([

@@ -64,6 +64,6 @@ Rehearsed on the twin of pi, from the inventory in HEAD to your current one:
   applied in 61.3 s; the preview afterwards is NOT empty
   interrupted: the page, 2 times, 2.0 s in total, 1.5 s at most
   never interrupted: ssh to pi1, ssh to pi2
-  The twin's hosts are containers. docs/lab.md lists what they cannot show.
+  The twin's hosts are containers. docs/developers/lab.md lists what they cannot show.
 `);
 });

@@ -165,7 +165,7 @@ test("packages that apt would remove for others are named, except time daemons t
   expect(await refuse("runc")).toEqual([]);
   expect(await refuse("chrony")).toEqual([
     "a has docker-ce, containerd.io, which apt would remove to install what the host's roles need: stop Docker's containers " +
-      "and remove these packages yourself, in the order of docs/migrating-from-compose.md, which keeps the data " +
+      "and remove these packages yourself, in the order of docs/start/migrating-from-compose.md, which keeps the data " +
       "and lets you roll back, " +
       "or give the host other roles",
   ]);

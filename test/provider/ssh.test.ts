@@ -233,7 +233,7 @@ describe.runIf(has("sshd"))("servers that come and go", () => {
     mute.close();
     expect(dark).toEqual([
       'No host at home answers: the site is switched off ("npx croft power on --stack den" switches it on), or this ' +
-        "workstation cannot reach its network. If the machines are lost or have new addresses, see docs/recovery.md",
+        "workstation cannot reach its network. If the machines are lost or have new addresses, see docs/recovery/README.md",
       "the site is switched off, as reported above",
     ]);
     expect(starting[0]).toMatch(/^2 hosts are unreachable:\n[^]*\na: MaaS has it\nTo continue/);

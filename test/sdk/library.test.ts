@@ -1,5 +1,5 @@
 /**
- * `croft/sdk` as a project that `init` has written uses it, with the examples of docs/library.md.
+ * `croft/sdk` as a project that `init` has written uses it, with the examples of docs/guides/typescript.md.
  * There is no engine here: test/lab/applications/library-and-jobs.test.ts runs them on a site.
  */
 import { spawnSync } from "node:child_process";
@@ -83,10 +83,10 @@ beforeAll(() => {
   switchToTypeScript(folder, root);
   write("generated.ts", readFileSync(join(folder, "index.ts"), "utf8"));
   write("generated.test.ts", readFileSync(join(folder, "index.test.ts"), "utf8"));
-  write("hosts.ts", exampleOf("Files, units and packages"));
+  write("hosts.ts", exampleOf("Files, units and packages", "hosts"));
   write("secrets.ts", exampleOf("Outputs as secrets"));
   write("index.ts", exampleOf("A Kubernetes object"));
-  write("command.ts", exampleOf("A command on a host"));
+  write("command.ts", exampleOf("A command on a host", "hosts"));
   write("index.test.ts", exampleOf("A unit test"));
   write(
     "mistakes.ts",

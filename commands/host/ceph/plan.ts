@@ -45,7 +45,7 @@ function startingAnew(site: Site): string {
 
 export const noQuorum = (site: Site, fsid: string): string =>
   "Nothing was changed, since Ceph's monitors have no quorum. Start more of its hosts, and run this again. If most monitors are " +
-  'lost and one is left, follow "Most control planes are lost" in docs/recovery.md first. ' +
+  "lost and one is left, follow docs/recovery/lost-site.md#most-control-planes-are-lost first. " +
   `${startingAnew(site)} On a host that you keep, run \`cephadm rm-cluster --force --fsid ${fsid}\` instead.`;
 
 /**

@@ -38,7 +38,7 @@ export function planTarget(site: Site, arg: string): { release: Release; volume:
   const release = releaseNamed(site, name);
   if (release.programs === undefined)
     throw new UsageError(
-      `${name} is a chart, whose paths the inventory does not know; copy into its claim's folder by hand (docs/volumes.md)`,
+      `${name} is a chart, whose paths the inventory does not know; copy into its claim's folder by hand (docs/concepts/data.md#where-data-are)`,
     );
   const all = volumesOf(site, release).flatMap((volume) =>
     volume.mounts.map((mount) => ({ ...mount, volume })),

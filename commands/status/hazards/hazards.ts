@@ -18,7 +18,6 @@ export function hazardsProbe(_site: Site, host: Host): Script {
 
 /**
  * What breaks at the next boot, or is wrong only together with something else.
- * @see docs/status.md#hazards
  * @param factsByHostName of the hosts that have answered; nothing is said about the others
  */
 export function findHazards(

@@ -16,7 +16,7 @@ export const buildsSection = section(
     })
     .optional()
     .describe(
-      "Where the images of containers with `build` are [built](builds.md). They do not need this section.",
+      "Where the images of containers with `build` are [built](../guides/builds.md). They do not need this section.",
     ),
 );
 

@@ -20,6 +20,6 @@ export const maasLayer: Layer = {
   section: maasSection,
   findings: maasFindings,
   secrets: {
-    maasKey: "API key of [MaaS](maas.md).",
+    maasKey: "API key of [MaaS](../guides/maas.md).",
   },
 };

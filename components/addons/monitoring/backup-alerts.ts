@@ -31,7 +31,7 @@ export function backupAlerts(
       for: "0s",
       summary: "The backup repository of {{ $labels.instance }} is damaged",
       description:
-        'Check the disk with the backups, and follow "A damaged repository" in docs/backups.md.',
+        "Check the disk with the backups, and follow docs/recovery/repositories.md#a-damaged-repository.",
     },
     ReleaseBackupFailed: {
       // The metric of a removed release stays.

@@ -34,7 +34,7 @@ export function receiverNotes({ monitoring, volumes, hosts }: Site): Problem[] {
     {
       subject: "alerts",
       problem: "there is no receiver, so nobody is told when a backup or a disk fails",
-      advice: `${edit}. docs/monitoring.md has the other receivers.`,
+      advice: `${edit}. docs/guides/monitoring.md has the other receivers.`,
     },
   ];
 }

@@ -47,14 +47,12 @@ export const monitoringLayer: Layer = {
   listeners: monitoringListeners,
   preparation: prepareMonitoring,
   secrets: {
-    alertWebhookUrl:
-      "URL of the [alerts' webhook](monitoring.md#receivers), with `webhook: secret`.",
-    alertMailPassword: "Password of the SMTP account that [sends alerts](monitoring.md#receivers).",
-    alertTelegramToken: "Token of the Telegram bot that [sends alerts](monitoring.md#receivers).",
-    alertDiscordUrl: "URL of the Discord webhook that [receives alerts](monitoring.md#receivers).",
-    alertHeartbeatUrl:
-      "URL of the [heartbeat](monitoring.md#the-heartbeat), with `heartbeat: secret`.",
-    grafanaPassword: "Password of the user `admin` in [Grafana](monitoring.md).",
+    alertWebhookUrl: "URL of the alerts' webhook, with `webhook: secret`.",
+    alertMailPassword: "Password of the SMTP account that sends alerts.",
+    alertTelegramToken: "Token of the Telegram bot that sends alerts.",
+    alertDiscordUrl: "URL of the Discord webhook that receives alerts.",
+    alertHeartbeatUrl: "URL of the [heartbeat](../guides/monitoring.md), with `heartbeat: secret`.",
+    grafanaPassword: "Password of the user `admin` in [Grafana](../guides/monitoring.md).",
   },
   secretFaults: (site, secrets) => [
     ...grafanaFaults(site, secrets),

@@ -31,7 +31,7 @@ const logs = z
       ),
   })
   .describe(
-    "Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs](monitoring.md#logs)).",
+    "Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs](../guides/monitoring.md#logs)).",
   );
 
 const schema = z

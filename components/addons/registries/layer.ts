@@ -25,6 +25,6 @@ export const registriesLayer: Layer = {
   findings: registriesFindings,
   secrets: {
     "registryPassword.HOST":
-      "Password or access token of a [private registry](applications.md#private-registries).",
+      "Password or access token of a [private registry](../guides/applications.md#private-registries).",
   },
 };

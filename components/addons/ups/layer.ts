@@ -20,7 +20,7 @@ export const upsLayer: Layer = {
   listeners: upsListeners,
   preparation: prepareUps,
   secrets: {
-    upsPassword: "Password of the NUT server of the [UPS](power.md#ups).",
+    upsPassword: "Password of the NUT server of the [UPS](../guides/ups.md).",
   },
   secretFaults: upsPasswordFaults,
   status: { ups: upsTopic },

@@ -124,7 +124,7 @@ const schema = z
       .meta({ examples: [["pi1"]] }),
   })
   .describe(
-    "A [UPS](power.md#ups), monitored by NUT. In a long power outage the hosts shut down in order, and they start again " +
+    "A [UPS](../guides/ups.md), monitored by NUT. In a long power outage the hosts shut down in order, and they start again " +
       `when it ends. It needs the stack's secret \`${upsPasswordSetting}\`.`,
   );
 

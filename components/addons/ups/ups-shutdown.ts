@@ -50,7 +50,7 @@ const paths = {
 const forNut = { owner: "root:nut", mode: "0640" };
 
 /**
- * Shuts the site down in a long power outage, without the workstation. docs/power.md#ups describes
+ * Shuts the site down in a long power outage, without the workstation. docs/guides/ups.md describes
  * the steps.
  *
  * Creates, on each host that the UPS powers: the scripts; upsmon's configuration and service; the

@@ -43,13 +43,13 @@ export const accessFields = {
     .array(network("100.64.0.0/10"))
     .optional()
     .describe(
-      "Further networks whose clients count as being at home, such as [Tailscale's](web.md#tailscale), in CIDR notation.",
+      "Further networks whose clients count as being at home, such as [Tailscale's](../guides/remote-access.md#tailscale), in CIDR notation.",
     )
     .meta({ examples: [["100.64.0.0/10"]] }),
   tunnel: dnsLabel
     .optional()
     .describe(
-      "The release that is the connector of a [tunnel](web.md#a-tunnel), such as cloudflared. It reaches only the routes " +
+      "The release that is the connector of a [tunnel](../guides/publishing.md), such as cloudflared. It reaches only the routes " +
         "with `from: internet`.",
     )
     .meta({ examples: ["cloudflared"] }),

@@ -24,9 +24,9 @@ export const webLayer: Layer = {
   listeners: webListeners,
   preparation: prepareWeb,
   secrets: {
-    "webPassword.USER": "Password of one of [`web.users`](web.md#a-login).",
+    "webPassword.USER": "Password of one of [`web.users`](../guides/web-access.md#a-login).",
     "lego:VARIABLE":
-      "A credential of the [DNS provider](web.md#wildcard-certificates-with-dns-01) for ACME's DNS-01 challenge.",
+      "A credential of the [DNS provider](../guides/certificates.md) for ACME's DNS-01 challenge.",
   },
   secretFaults: (site, secrets) => [
     ...userPasswordFaults(site, secrets),

@@ -40,7 +40,7 @@ every_repository() {
 
 refuse_copy() { echo "$1" >"$scratch/why"; exit 1; }
 
-refuse_damaged() { refuse_copy "it is damaged, so its copy stays as it is; see \"A damaged repository\" in docs/backup-copy.md"; }
+refuse_damaged() { refuse_copy "it is damaged, so its copy stays as it is; see docs/recovery/repositories.md#a-damaged-repository"; }
 
 copy_repository() {
   set -e

@@ -74,12 +74,12 @@ export const backupsLayer: Layer = {
   findings: backupsFindings,
   preparation: prepareBackups,
   secrets: {
-    backupPassphrase: "Encrypts the [backups](backups.md). Keep a copy outside the site.",
+    backupPassphrase: "Encrypts the [backups](../guides/backups.md). Keep a copy outside the site.",
     bucketKeyId:
-      "Key ID for the bucket with the [copy of the backups](backup-copy.md). Keep a copy outside the site.",
+      "Key ID for the bucket with the [copy of the backups](../guides/backup-copy.md). Keep a copy outside the site.",
     bucketSecretKey: "The secret key that belongs to `bucketKeyId`. Keep a copy outside the site.",
     stateKey:
-      "Authenticates the [backups of the state](operating.md#the-state) after a `pulumi up` at whose prompt the passphrase was typed.",
+      "Authenticates the [backups of the state](../concepts/state.md#its-backup) after a `pulumi up` at whose prompt the passphrase was typed.",
   },
   secretFaults: (site, secrets) => [
     ...passphraseFaults(site, secrets),

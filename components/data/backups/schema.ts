@@ -147,7 +147,7 @@ const release = z
       .optional()
       .describe(
         "Shell commands that `npx croft drill` runs in its copy of the release, by container name. The drill fails if one " +
-          "of them does ([application-upgrades.md](application-upgrades.md#drills)).",
+          "of them does ([guide](../guides/application-upgrades.md#drills)).",
       )
       .meta({ examples: [{ db: "mariadb-check --all-databases" }] }),
     volumes: z
@@ -155,8 +155,8 @@ const release = z
       .optional()
       .describe(
         "How volumes are copied, by a volume's name or its `path`: `paused` for a database, `stopped` to replace " +
-          "its pods for the copy, `live` for a [library](backups.md#large-volumes) that is copied while the release runs, and " +
-          "`none` for a cache. The default is `paused`, and `live` for [a `path`](backups.md#paths) that several releases write.",
+          "its pods for the copy, `live` for a [library](../guides/backups.md#large-volumes) that is copied while the release runs, and " +
+          "`none` for a cache. The default is `paused`, and `live` for [a `path`](../guides/backups.md#large-volumes) that several releases write.",
       )
       .meta({ examples: [{ library: "live", thumbnails: "none" }] }),
   })
@@ -234,7 +234,7 @@ const schema = z
       .optional()
       .describe(
         "An S3 bucket that gets a copy of the repositories every day. Only for a `to` in the site. Its keys are secrets " +
-          "of the stack ([backup-copy.md](backup-copy.md)).",
+          "of the stack ([guide](../guides/backup-copy.md)).",
       ),
     keep: z
       .strictObject({
@@ -246,7 +246,7 @@ const schema = z
       .describe("Retention policy for backups."),
   })
   .describe(
-    "Nightly encrypted Borg backups of every host. They require a passphrase ([backups.md](backups.md)).",
+    "Nightly encrypted Borg backups of every host. They require a passphrase ([guide](../guides/backups.md)).",
   );
 
 function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof schema>): Target {

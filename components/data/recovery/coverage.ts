@@ -50,6 +50,6 @@ export function uncoveredWarnings(site: Site): string[] {
     const uncovered = [...claims, ...ownPaths.map(({ folder }) => folder)];
     return uncovered.length === 0
       ? []
-      : warning(uncovered, "Add a `backups` section, as docs/backups.md describes");
+      : warning(uncovered, "Add a `backups` section, as docs/guides/backups.md describes");
   });
 }

@@ -234,7 +234,7 @@ export async function readerOfPart(
   const others = "or restore the other volumes one by one, by their names";
   const archives = await archivesOfOwner(owner, context).catch(({ message }: Error) => {
     throw new UsageError(
-      `${place}, which cannot be read: ${message.trim()}\nSee docs/recovery.md#without-a-spare-machine, ${others}`,
+      `${place}, which cannot be read: ${message.trim()}\nSee docs/recovery/dead-machine.md#without-a-spare-machine, ${others}`,
     );
   });
   if (archives === undefined)

@@ -14,7 +14,7 @@ export function renderNotice(node: string, directory: string): string {
   return (
     `volumes are folders in ${directory} on the disk of ${node}, and stay there after \`pulumi destroy\`. A second node ` +
     `needs \`${sharingLine(node)}\`, which shares them where they are; other shared files are refused until you have ` +
-    "moved the data (docs/volumes.md)"
+    "moved the data (docs/guides/volumes.md#moving-shared-volumes)"
   );
 }
 

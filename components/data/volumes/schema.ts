@@ -49,25 +49,23 @@ const schema = z
     defaultHost: dnsLabel
       .optional()
       .describe(
-        "Makes the volumes of releases from images [local](volumes.md#local-volumes), unless they say `local: false`. A container " +
+        "Makes the volumes of releases from images [local](../concepts/data.md#where-data-are), unless they say `local: false`. A container " +
           "with such a volume and without a `host` runs on this worker, and the release's other containers run beside it.",
       )
       .meta({ examples: ["node1"] }),
     localCharts: z
       .boolean()
       .optional()
-      .describe(
-        "Whether the [claims of charts](volumes.md#the-claims-of-charts) are local volumes on the `defaultHost` too.",
-      )
+      .describe("Whether the claims of charts are local volumes on the `defaultHost` too.")
       .meta({ default: true, examples: [false] }),
     abandon: z
       .array(abandoned)
       .overwrite(sorted)
       .optional()
       .describe(
-        "Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](data-safety.md#a-volume-that-would-be-left-behind), " +
+        "Claims, as `NAMESPACE/NAME`, and paths that a release may [stop using](../concepts/data.md#edits-that-would-lose-data), " +
           "even though it then starts empty. Their data stay on disk. `NAMESPACE/POD.UID`, as its refusal prints it, gives up a pod's " +
-          "[data outside its volumes](data-safety.md#data-outside-volumes), and `RELEASE/CONTAINER` those that a new volume hides.",
+          "[data outside its volumes](../concepts/data.md#data-outside-volumes), and `RELEASE/CONTAINER` those that a new volume hides.",
       )
       .meta({ examples: [["wiki/db-var-lib-mysql"]] }),
   })

@@ -101,7 +101,7 @@ export function departureFaults(
     if (claims === "" || !leaving.includes(host)) return [];
     return (
       `${host} would no longer be a worker, but has the data of ${claims} in ${directoryOn(disk)}. Keep it until they are ` +
-      `moved or erased (docs/volumes.md). To leave them there, add ${claims} to \`volumes.abandon\``
+      `moved or erased (docs/guides/volumes.md). To leave them there, add ${claims} to \`volumes.abandon\``
     );
   });
 }

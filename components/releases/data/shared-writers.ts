@@ -37,7 +37,7 @@ export function sharedWriterWarnings(site: Site): string[] {
     const pods = [...new Set(all.map(({ pod }) => pod))].join(", ");
     return (
       `the pods of ${pods} can write to ${folder} from different hosts. With ceph-fuse, a file that stays open can miss another ` +
-      `host's writes (see "Consistency between hosts" in docs/ceph.md). If they change the same files, as with SQLite, give them ` +
+      `host's writes (see docs/guides/ceph.md#consistency-between-hosts). If they change the same files, as with SQLite, give them ` +
       "the same `host`"
     );
   });

@@ -22,7 +22,7 @@ export async function prepareAdoption(
   if (deployed === undefined) return undefined;
   const refusal = (why: string) =>
     `${release} is installed but missing from the state, and ${why}; import it with \`pulumi import\`, as ` +
-    'docs/troubleshooting.md shows under "The state is lost or incomplete"';
+    "docs/recovery/troubleshooting.md#a-helm-release-is-missing-from-the-state shows";
   if (deployed.hooks?.some(({ events = [] }) => events.some((event) => event.endsWith("-install"))))
     return refusal("its chart's install hooks must not run on existing data");
   const declared: unknown = JSON.parse(JSON.stringify(values));

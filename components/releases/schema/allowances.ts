@@ -20,7 +20,7 @@ export const allowField = z
   .array(oneOf(allowances))
   .optional()
   .describe(
-    "Risks that are intended, so that Croft neither reports nor prevents them ([data-safety.md](data-safety.md)).",
+    "Risks that are intended, so that Croft neither reports nor prevents them ([guide](../concepts/data.md)).",
   )
   .meta({ examples: [["forced-stop"]] });
 

@@ -30,20 +30,20 @@ export const chartFields = {
   ingressFrom: oneOf(audiences)
     .optional()
     .describe(
-      "Who may visit the chart's [own Ingresses](charts.md#a-charts-own-ingress). It requires a `web` section.",
+      "Who may visit the chart's [own Ingresses](../guides/charts.md#what-croft-adds-to-helm). It requires a `web` section.",
     )
     .meta({ default: "home", examples: ["internet"] }),
   disk: diskPath
     .optional()
     .describe(
-      "Mount point or folder of [another disk](volumes.md#a-second-disk), which gets the chart's claims.",
+      "Mount point or folder of [another disk](../guides/volumes.md), which gets the chart's claims.",
     )
     .meta({ examples: ["/mnt/big"] }),
   prerender: z
     .boolean()
     .optional()
     .describe(
-      "`false` for a chart that [cannot be rendered](charts.md#how-charts-are-rendered) before it is installed.",
+      "`false` for a chart that [cannot be rendered](../guides/charts.md#a-chart-that-cannot-be-rendered) before it is installed.",
     )
     .meta({ default: true, examples: [false] }),
 };
@@ -60,7 +60,7 @@ export const releaseMetricsField = containerFields.metrics
   })
   .optional()
   .describe(
-    "Makes Prometheus [scrape the container, or a Service of the chart](monitoring.md#metrics-of-applications).",
+    "Makes Prometheus [scrape the container, or a Service of the chart](../guides/monitoring.md#metrics-of-applications).",
   )
   .meta({ examples: [{ port: 9100 }] });
 

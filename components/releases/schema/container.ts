@@ -132,9 +132,7 @@ export const containerFields = {
   trustSiteCa: z
     .boolean()
     .optional()
-    .describe(
-      "Makes the container [trust the site's own CA](web.md#trusting-the-ca-in-containers), besides the public ones.",
-    )
+    .describe("Makes the container trust the site's own CA, besides the public ones.")
     .meta({ default: false, examples: [true] }),
   ports: z
     .array(port)
@@ -162,7 +160,9 @@ export const containerFields = {
         .meta({ default: containerDefaults.metricsPath }),
     })
     .optional()
-    .describe("Makes Prometheus [scrape the container](monitoring.md#metrics-of-applications).")
+    .describe(
+      "Makes Prometheus [scrape the container](../guides/monitoring.md#metrics-of-applications).",
+    )
     .meta({ examples: [{ port: 9100 }] }),
   volumes: z
     .record(z.string(), volume)
@@ -170,7 +170,7 @@ export const containerFields = {
     .describe(
       "Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: " +
         "html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk " +
-        "of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](volumes.md#a-second-disk) there. `{ path: /srv/home/films }` mounts a folder of the shared " +
+        "of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder of the shared " +
         "filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
     )
     .meta({ examples: [{ "/config": "10Gi" }] }),
@@ -259,7 +259,7 @@ export const containerFields = {
   host: dnsLabel
     .optional()
     .describe(
-      "The worker to run on. By default, any worker. For a chart, the worker whose disk has [its claims](volumes.md#the-claims-of-charts).",
+      "The worker to run on. By default, any worker. For a chart, the worker whose disk has its claims.",
     )
     .meta({ examples: ["node1"] }),
   network: dnsLabel
@@ -288,7 +288,7 @@ export const containerFields = {
     .optional()
     .describe(
       "Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a " +
-        "[scheduled job](applications.md#scheduled-jobs), which runs to completion at these times.",
+        "[scheduled job](../guides/applications.md#scheduled-jobs), which runs to completion at these times.",
     )
     .meta({ examples: ["0 3 * * *"] }),
   replicas: z

@@ -46,4 +46,4 @@ export type NetworkPolicyConfig = Readonly<z.infer<typeof networkPolicy>>;
 
 export const networkPolicyField = networkPolicy
   .optional()
-  .describe("Exceptions to the [isolation](network-policies.md) of a release.");
+  .describe("Exceptions to the [isolation](../guides/network-policies.md) of a release.");

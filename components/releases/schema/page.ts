@@ -75,7 +75,7 @@ export const loginField = z
       .meta({ examples: [["/api"]] }),
   })
   .describe(
-    "Asks for a [login](web.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is " +
+    "Asks for a [login](../guides/web-access.md#a-login) in front of the web app, with `web.users` or `web.forwardAuth`. `{}` is " +
       "enough to enable it.",
   )
   .meta({ examples: [{}] });

@@ -50,7 +50,7 @@ export const probeFields = {
   )
     .optional()
     .describe(
-      "[Restarts the container](applications.md#an-application-that-hangs) when its `healthcheck` has failed for this long. " +
+      "Restarts the container when its `healthcheck` has failed for this long. " +
         "It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.",
     )
     .meta({ examples: ["2m"] }),

@@ -39,7 +39,7 @@ export const resourceFields = {
   memoryRequest: text(sizeReason)
     .optional()
     .describe(
-      "[Memory request](applications.md#memory-requests): how much of its node's memory is set aside for the container. It cannot exceed `memory`.",
+      "Memory request: how much of its node's memory is set aside for the container. It cannot exceed `memory`.",
     )
     .meta({ default: `${leastMebibytes}Mi`, examples: ["512Mi"] }),
   cpu: cpu

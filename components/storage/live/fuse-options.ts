@@ -1,6 +1,6 @@
 /**
  * The options of ceph-fuse that Croft turns off, so that a host reads what was written last.
- * docs/ceph.md says what they guarantee, and docs/benchmarks.md what they cost.
+ * docs/guides/ceph.md says what they guarantee, and docs/developers/benchmarks.md what they cost.
  */
 
 /**

@@ -109,7 +109,7 @@ export const kind: Kind<PackagesInputs> = {
     if (removed.length === 0) return virtual;
     const advice = removed.includes("containerd.io")
       ? "stop Docker's containers and remove these packages yourself, in the order of " +
-        "docs/migrating-from-compose.md, which keeps the data and lets you roll back"
+        "docs/start/migrating-from-compose.md, which keeps the data and lets you roll back"
       : "remove them yourself if nothing needs them any more";
     return [
       `${access.host} has ${removed.join(", ")}, which apt would remove to install what the host's roles need: ${advice}, ` +

@@ -183,7 +183,7 @@ describe("a service without a password", () => {
     "image: unknown:1",
   ])("%s is said to be open", (fields) =>
     expect(open(fields)).toEqual([
-      "store: seems to have no password, and every pod of the cluster can now reach it (docs/security.md)",
+      "store: seems to have no password, and every pod of the cluster can now reach it (docs/guides/network-policies.md)",
     ]),
   );
 

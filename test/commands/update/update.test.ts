@@ -14,7 +14,7 @@ import { imageRow, serve, VersionsProject } from "../../support/versions-project
 
 const wrote = (files = "stacks/home.yaml and artifacts/lock.yaml") =>
   `Wrote ${files}. \`npx croft up --stack home\` applies the change.`;
-const dumpGuide = "docs/application-upgrades.md#postgresql";
+const dumpGuide = "docs/guides/postgresql.md";
 
 describe.runIf(has("registry"))("with a registry", () => {
   let registry: PrivateRegistry;
@@ -314,7 +314,7 @@ test("a repository's chart is locked only if it has the index's digest", async (
 test.each([
   ["", "name a release; `npx croft outdated --stack home` lists those with newer versions"],
   ["wikki", "the inventory has no release wikki; did you mean wiki?"],
-  ["kubernetes", "the inventory has no release kubernetes; to upgrade it, follow docs/upgrading.md"],
+  ["kubernetes", "the inventory has no release kubernetes; to upgrade it, follow docs/guides/upgrading.md"],
   ["wiki/dbb", "wiki has no container dbb; did you mean wiki/db?"],
   ["visits", "visits has the project's own chart charts/visits, so there is no published version; edit the chart or its `values`"],
   ["wiki --to 2.0", "--to is the version of one image or chart; name only one of wiki/app, wiki/db"],

@@ -174,7 +174,7 @@ test("without a ready control plane, the error gives the reason for each and wha
   const session = new FakeSession({ node1: { member: "yes" } });
   await expect(readyControlPlane(session, inputs.peers, 0)).rejects.toThrow(
     "no control plane available: node2 cannot be reached, the API of node1 is not ready; if most of them are lost for good, " +
-      'follow "Most control planes are lost" in docs/recovery.md',
+      "follow docs/recovery/lost-site.md#most-control-planes-are-lost",
   );
   await expect(readyControlPlane(session, [access("node1")], 0)).rejects.toThrow(/is not ready$/);
 });

@@ -1,7 +1,7 @@
 /**
- * Follows docs/migrating-from-compose.md on a machine that is the old one and becomes the site that
+ * Follows docs/start/migrating-from-compose.md on a machine that is the old one and becomes the site that
  * `init` writes, and goes back again. The test creates this twin, and removes it. It prints figures
- * for docs/benchmarks.md. Not proved here: Docker itself. podman runs the old containers, and apt
+ * for docs/developers/benchmarks.md. Not proved here: Docker itself. podman runs the old containers, and apt
  * gets empty packages with the names and conflicts of Docker's.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -174,7 +174,7 @@ test("Croft refuses the machine while it has Docker's packages", long, async () 
   await expectWebApp(oldPage);
   await sign(oldPage, "early");
   expect(await said("refused", "pulumi", "preview", "--non-interactive")).toMatch(
-    /solo has .*containerd\.io.*which apt would remove.*docs\/migrating-from-compose\.md/,
+    /solo has .*containerd\.io.*which apt would remove.*docs\/start\/migrating-from-compose\.md/,
   );
 });
 
@@ -258,7 +258,9 @@ test("the way back leads to the old data, or takes the new ones along", long, as
   await expectWebApp(oldPage, "early", "late");
 
   await composeDown();
-  await on(/^sudo cp -a[^`]*/m.exec(readFileSync("docs/migrating-from-compose.md", "utf8"))![0]);
+  await on(
+    /^sudo cp -a[^`]*/m.exec(readFileSync("docs/start/migrating-from-compose.md", "utf8"))![0],
+  );
   await composeUp();
   await expectWebApp(oldPage, "early", "late", "moved");
 });

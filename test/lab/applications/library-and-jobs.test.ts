@@ -1,6 +1,6 @@
 /**
  * A site of one node in a folder of its own, with Croft installed from its package: the library
- * with the examples of docs/library.md, `--target`, and scheduled jobs. The test creates this twin,
+ * with the examples of docs/guides/typescript.md, `--target`, and scheduled jobs. The test creates this twin,
  * and removes it. Each test continues where the one before has ended. Not proved here: Pulumi's own
  * plugins, and that a job follows its volume's pod among several nodes.
  */
@@ -263,7 +263,7 @@ test("the example of a Kubernetes object runs, and its unit test passes", async 
 });
 
 test("the example of a command runs on the host", async () => {
-  writeFileSync("index.ts", exampleOf("A command on a host"));
+  writeFileSync("index.ts", exampleOf("A command on a host", "hosts"));
   await must(`ssh-agent sh -c 'ssh-add "$CROFT_SSH_KEY" && ${up} --event-log events'`);
   // The SDK's debug messages would have the site's keys.
   expect(readFileSync("events", "utf8")).not.toContain("PRIVATE KEY");
@@ -271,7 +271,7 @@ test("the example of a command runs on the host", async () => {
 });
 
 const ofRelease = `${up} --parallel=1 --target '**::releases-wiki' --target '**::releases'`;
-const ofHost = exampleOf("Applying one host").replace("pulumi up", up);
+const ofHost = exampleOf("Applying one host", "hosts").replace("pulumi up", up);
 
 test("a targeted run applies one release, or one host, and nothing else", async () => {
   LabSite.declare(

@@ -167,11 +167,15 @@ test("a bad sector is named, and the backup after the repair has the unchanged f
   });
   await on("one", `rm -r ${home}/.borgmatic/checks`);
   await night("one");
-  expect(await attention()).toContain("is damaged; docs/backups.md#a-damaged-repository");
+  expect(await attention()).toContain(
+    "is damaged; docs/recovery/repositories.md#a-damaged-repository",
+  );
   await on("one", `echo YES | borgmatic --config ${configuration} check --repair --force`);
   // That has left out the archives of releases.
   await night("one");
-  expect(await attention()).toContain("is damaged; docs/backups.md#a-damaged-repository");
+  expect(await attention()).toContain(
+    "is damaged; docs/recovery/repositories.md#a-damaged-repository",
+  );
   await on("one", `echo YES | sh ${checkScriptPath} --repair`);
   await backUp();
   await expectRestore();

@@ -1,7 +1,7 @@
 /**
  * Hosts with old packages and a pending restart are patched while a web app is loaded twice a
  * second. For that time their apt knows only a folder of sample packages. Not proved here: a new
- * kernel, which containers do not have. It prints figures for docs/benchmarks.md.
+ * kernel, which containers do not have. It prints figures for docs/developers/benchmarks.md.
  */
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";

@@ -1,7 +1,7 @@
 /**
  * Power outages, reported by NUT's dummy-ups, on a site whose database runs on a control plane and
  * has its files on another host's Ceph. The test creates this twin, and removes it. Each test
- * continues where the one before has ended, and the last prints figures for docs/benchmarks.md. Not
+ * continues where the one before has ended, and the last prints figures for docs/developers/benchmarks.md. Not
  * proved here: that a real UPS cuts and restores its output, and that firmware then starts the
  * machines. The test does both.
  */

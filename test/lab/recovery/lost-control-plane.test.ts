@@ -1,5 +1,5 @@
 /**
- * docs/recovery.md on the site that `init` writes for three machines, which are all control planes.
+ * docs/recovery on the site that `init` writes for three machines, which are all control planes.
  * Each test continues where the one before has ended. Not proved here: that the API answers
  * meanwhile.
  */

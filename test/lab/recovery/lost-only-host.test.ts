@@ -1,5 +1,5 @@
 /**
- * The other events of docs/recovery.md, beginning with one machine whose backups are on a USB disk.
+ * The other events of docs/recovery, beginning with one machine whose backups are on a USB disk.
  * Each test continues where the one before has ended. Not proved here: a real disk, for which a
  * folder is copied, and a provider's S3 server.
  */

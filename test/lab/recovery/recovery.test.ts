@@ -1,5 +1,5 @@
 /**
- * docs/recovery.md, typed into a terminal: the main machine and the workstation are lost together.
+ * docs/recovery, typed into a terminal: the main machine and the workstation are lost together.
  * Each test continues where the one before has ended. Not proved here: an external backup server,
  * and NFS.
  */
@@ -25,11 +25,10 @@ const long = { timeout: 3_600_000 };
 beforeAll(() => site.create());
 afterAll(() => site.remove());
 
-/** The first commands of a section of the page. */
-function commandsOf(heading: string): string {
-  const section = readFileSync("docs/recovery.md", "utf8").split(`\n## ${heading}`)[1]!;
+/** The first commands of a page in docs/recovery. */
+function commandsOf(page: string): string {
   return /```sh\n([^]*?)```/
-    .exec(section)![1]!
+    .exec(readFileSync(`docs/recovery/${page}.md`, "utf8"))![1]!
     .replace("192.168.1.12", addressOf("nas"))
     .replace("192.168.1.13", addressOf("spare"));
 }
@@ -76,7 +75,7 @@ test("a site with ten releases is backed up, and says what to write down", long,
     },
   });
   site.user.write("datacentre/taxes.txt", "not of the project");
-  expect(await timed("up", () => site.firstUp())).toContain(commandsOf("The workstation is lost"));
+  expect(await timed("up", () => site.firstUp())).toContain(commandsOf("lost-workstation"));
   await site.rows(all, "backed up");
   await site.start("nuc");
   await site.rows(all, "too late");
@@ -92,7 +91,7 @@ test("the first command brings back the project, and names the dead host", long,
   await site.machines.lab("fault", "crash", "nuc");
   await site.newWorkstation();
   const shown = await site.user.type(
-    commandsOf("The workstation is lost"),
+    commandsOf("lost-workstation"),
     ...login,
     changes,
     ["Passphrase of the backups:", site.backupPassphrase],
@@ -127,7 +126,7 @@ test("after the second command, every row of the last backup is there", long, as
   const formerKeys = await keys();
   const shown = await timed("replace", () =>
     site.user.type(
-      commandsOf("A machine is dead"),
+      commandsOf("dead-machine"),
       unlock,
       ...preparation,
       yesTo("Restore them too?"),

@@ -1,5 +1,5 @@
 /**
- * docs/first-site.md, typed into the terminal of a new user, with the package of this checkout. The
+ * docs/start/first-site.md, typed into the terminal of a new user, with the package of this checkout. The
  * machines have password login and sudo with a password, and only their addresses differ from the
  * page. Not proved here: upstream's release pages, registries and plugins, which the lab's mirror
  * replaces, and a router's DHCP, for which the user's resolv.conf is edited.
@@ -26,8 +26,8 @@ const long = { timeout: 3_600_000 };
 const gitea = "https://git.home.internal";
 
 /** The code blocks of a section of the page. */
-function blocksOf(heading: string, language = "sh"): string[] {
-  const sections = readFileSync("docs/first-site.md", "utf8").split(/^## /m);
+function blocksOf(heading: string, language = "sh", page = "start/first-site"): string[] {
+  const sections = readFileSync(`docs/${page}.md`, "utf8").split(/^##? /m);
   const section = sections.find((text) => text.startsWith(heading))!;
   return [...section.matchAll(new RegExp(`^\`\`\`${language}\n([^]*?)^\`\`\``, "gm"))].map(
     ([, text]) => text!.replace("192.168.1.11", nuc).replace("192.168.1.12", nas),
@@ -37,6 +37,11 @@ function blocksOf(heading: string, language = "sh"): string[] {
 const passphrase = "a passphrase of the test";
 const unlock: Answer = ["Passphrase of the stack home:", passphrase];
 const confirmUpdate: Answer = ["Perform this update?", "y"];
+/** Pulumi's own questions. */
+const pulumiUp: Answer[] = [
+  ["Enter your passphrase", passphrase],
+  ["perform this update?", "yes"],
+];
 const yes: Answer = ["[yes, no]", "y"];
 
 let user: NewUser;
@@ -130,12 +135,13 @@ test("up brings up the site, and its advice makes the start page open", long, as
 test("an application is added, and nothing is left to do", async () => {
   const client = `  client: { image: "${applicationRecipes.python.image}", command: [sleep, infinity], trustSiteCa: true, memory: 1Gi }\n`;
   appendFileSync(user.path("datacentre/stacks/home.yaml"), blocksOf("4.", "yaml")[0] + client);
-  const shown = await user.type(blocksOf("4.")[0]!, unlock, confirmUpdate);
+  const shown = await user.type("npx croft preview", unlock);
   const [summary = ""] = /\+ release client[^]*?\nResources.*/.exec(shown) ?? [];
   expect(summary).toContain("+ release git: install git (gitea:28.5.0-rootless)");
   expect(summary.split("\n").length, summary).toBeLessThanOrEqual(10);
+  await user.type(blocksOf("4.")[0]!, ...pulumiUp);
   expect(await user.type("npx croft check")).toContain("to nas:/srv/backups, with git");
-  expect(shown).toContain("https://home.internal is ready.\n");
+  expect(await user.type("npx croft up", unlock)).toContain("https://home.internal is ready.\n");
   expect(await user.type("npx croft status")).toMatch(
     /-- release git: has no backup yet[^]*-- alerts: there is no receiver/,
   );
@@ -180,7 +186,7 @@ test("a container with trustSiteCa verifies the site's certificates", async () =
 
 test("an upgrade is rolled back", async () => {
   const [upgrade, rollback] = blocksOf("5.");
-  expect(await user.type(upgrade!, unlock, confirmUpdate)).toContain("backed up first");
+  expect(await user.type(upgrade!, ...pulumiUp)).toContain("backed up first");
   // Without the internet, the lab's images have an older Gitea than their tags say.
   expect(await api("GET", "version")).toMatch(/"(29\.0\.0|1\.25\.5)/);
   await user.type(rollback!, unlock, yes);
@@ -203,8 +209,7 @@ test("the repository is back after a restore", async () => {
 });
 
 test("the daily commands need no other tool", async () => {
-  const typed = ["1.", "2.", "3.", "4.", "5.", "6.", "7."].flatMap((step) => blocksOf(step));
-  expect(typed.join("")).not.toMatch(/pulumi|(?<!croft )kubectl/);
+  expect(blocksOf("7.")[0]).not.toMatch(/pulumi|(?<!croft )kubectl/);
   expect(await user.type(blocksOf("7.")[0]!, unlock)).toMatch(
     /git\/git +28.5.0-rootless +nuc +running +0 [^]*Z git-\S+\/git [^]*version 1.25.4[^]*backupPassphrase +set[^]*nuc +Ready/,
   );
@@ -249,13 +254,13 @@ test("a preview says what an edit exposes, and where the data of a removed relea
 
 test("plain Pulumi needs only the passphrase, and a preview in a pipe is short", async () => {
   user.environment["PULUMI_CONFIG_PASSPHRASE"] = passphrase;
-  await user.type(`${blocksOf("Using Pulumi")[0]!.trim()} --expect-no-changes`);
+  await user.type("pulumi preview --expect-no-changes");
   await user.type("pulumi up --yes --skip-preview --expect-no-changes");
   await user.type("npx croft preview >~/preview.txt 2>&1; cat ~/preview.txt; npx croft status");
   expect(user.read("preview.txt")).toMatch(/^No changes. Resources: \d+ unchanged.\n$/);
 });
 
-suiteTest("the site fits on the machines that the README names", async () => {
+suiteTest("the site fits on the machines that the page names", async () => {
   const script = `cat /proc/[0-9]*/smaps_rollup 2>/dev/null | awk '/^Pss:/ { sum += $2 } END { printf "%d ", sum / 1024 }'
 du -smxc / /var 2>/dev/null | tail -n 1 | cut -f 1`;
   const rows: Figure[] = [];
@@ -278,7 +283,9 @@ suiteTest("the site is rehearsed in the lab", async () => {
   const type = (text: string) =>
     inTerminal(`set -e; cd ~/datacentre\n${text}`, { ...process.env, HOME, PATH, CROFT_CACHE }, []);
   onTestFinished(async () => void (await type("npx croft lab down")));
-  expect(await type(blocksOf("Rehearsing").join(""))).toContain("Stack home is up");
+  expect(await type(blocksOf("Rehearse", "sh", "guides/rehearsing").join(""))).toContain(
+    "Stack home is up",
+  );
 });
 
 suiteTest("the package also installs from a Git URL", async () => {

@@ -1,5 +1,5 @@
 /**
- * docs/growing.md: one machine becomes two, and then three with Ceph, under MariaDB and a chart's
+ * docs/guides/growing.md: one machine becomes two, and then three with Ceph, under MariaDB and a chart's
  * PostgreSQL.
  */
 import { readFileSync } from "node:fs";
@@ -16,7 +16,9 @@ const site = new RecoverySite("growth", machines);
 const ledger = ledgerOn(site);
 const { croft, kubectl, addressOf } = site;
 const long = { timeout: 3_600_000 };
-const { storage } = parse(/^storage:[^`]*/m.exec(readFileSync("docs/growing.md", "utf8"))![0]) as {
+const { storage } = parse(
+  /^storage:[^`]*/m.exec(readFileSync("docs/guides/ceph.md", "utf8"))![0],
+) as {
   storage: object;
 };
 beforeAll(() => site.create({ images: [applicationRecipes.postgres], storage }));
@@ -56,7 +58,7 @@ test("a second one joins without a restart, and gets the backups", long, async (
   const before = await pods();
   await add("nas");
   expect(await pods()).toBe(before);
-  const [copy] = /^ssh .* tar .*/m.exec(readFileSync("docs/growing.md", "utf8"))!;
+  const [copy] = /^ssh .* tar .*/m.exec(readFileSync("docs/guides/growing.md", "utf8"))!;
   await site.user.type(
     copy
       .replace("192.168.1.11", addressOf("nuc"))

@@ -1,5 +1,5 @@
 /**
- * `home` and `staging` on shared YAML and TypeScript, as docs/stacks.md and docs/library.md
+ * `home` and `staging` on shared YAML and TypeScript, as docs/guides/stacks.md and docs/guides/typescript.md
  * describe it, from an installed package. Each test continues where the one before has ended.
  */
 import { readFileSync, symlinkSync } from "node:fs";
@@ -21,7 +21,7 @@ import {
 
 const site = new RecoverySite("shared", ["nuc", "nas", "mini"]);
 const long = { timeout: 3_600_000 };
-const sharedYaml = /```yaml\n([^]*?)```/.exec(readFileSync("docs/stacks.md", "utf8"))![1]!;
+const sharedYaml = /```yaml\n([^]*?)```/.exec(readFileSync("docs/guides/stacks.md", "utf8"))![1]!;
 const [oldTag, newTag] = ["28.5.0-rootless", "29.0.0-rootless"];
 
 const component = `import type { Release } from "croft/inventory";

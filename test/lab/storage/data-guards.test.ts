@@ -123,7 +123,7 @@ test("data beside an empty volume are reported, and the backup does not stop the
   expect(said).toContain("copied without being stopped");
   expect(await container()).toBe(running);
 
-  // The rescue of docs/data-safety.md.
+  // The rescue of docs/concepts/data.md.
   await data.inPod(
     "wiki",
     "echo kept >/var/lib/mysql/marker; cp -a /var/lib/mysql/. /var/lib/mariadb/",

@@ -1,7 +1,7 @@
 /**
  * Two storage hosts and a rented server: a site with one monitor gets three, and then each host
  * loses its power in turn while files are written. The test creates this twin, and removes it. It
- * prints figures for docs/benchmarks.md, so run it without a lab.
+ * prints figures for docs/developers/benchmarks.md, so run it without a lab.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -3,7 +3,7 @@
  * written all the while, and the run that upgrades is killed half-way. It begins with the version
  * of Debian 13, since the lab builds Ceph from Debian's packages. Run this by itself, without a lab
  * or on one that is up on that version. The lab stays upgraded. It prints figures for
- * docs/benchmarks.md.
+ * docs/developers/benchmarks.md.
  */
 import { spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";

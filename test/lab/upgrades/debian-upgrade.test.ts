@@ -1,5 +1,5 @@
 /**
- * "Debian" in docs/upgrading.md, on the main machine of the site that `init` writes. The backup
+ * docs/guides/upgrading.md#debian, on the main machine of the site that `init` writes. The backup
  * machine stays on Debian 12. Not proved here: the new kernel and the boot loader, since the hosts
  * are containers.
  */
@@ -36,7 +36,7 @@ test(
   long,
   async () => {
     const [, commands] = /\n## Debian[^]*?```sh\n([^]*?)```/.exec(
-      readFileSync("docs/upgrading.md", "utf8"),
+      readFileSync("docs/guides/upgrading.md", "utf8"),
     )!;
     await site.machines.on(
       "nuc",

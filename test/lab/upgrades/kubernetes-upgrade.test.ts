@@ -3,7 +3,7 @@
  * version of Kubernetes, by edits of its inventory alone. Each preview shows the steps, and the web
  * app is loaded twice a second all the while. Run this by itself, without a lab or on one with the
  * old versions, and take the lab down afterwards: Kubernetes cannot be downgraded. Each step prints
- * figures for docs/benchmarks.md. Not proved here: an interrupted upgrade.
+ * figures for docs/developers/benchmarks.md. Not proved here: an interrupted upgrade.
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -214,7 +214,7 @@ test(
     const tailnet = new Tailnet(site.machines, addressOf("phone"));
     await tailnet.start("phone", domain, nuc);
     const [documented] = /^ *sudo (tailscale up .*)/m
-      .exec(readFileSync("docs/web.md", "utf8"))!
+      .exec(readFileSync("docs/guides/remote-access.md", "utf8"))!
       .slice(1);
     const up = documented!.replace("192.168.1.11", nuc).replace("192.168.1.12", nas);
     await tailnet.join("nuc", up);

@@ -38,6 +38,6 @@ test("it lists the pins and examples that are behind, and no others", async () =
     "the plugin tls",
     "README.md",
     "stacks/pi.yaml",
-    "docs/web.md",
+    "docs/guides/publishing.md",
   ]);
 });

@@ -43,14 +43,14 @@ afterEach(() => rmSync(checkout, { recursive: true }));
 
 test.each([
   ["README.md", []],
-  ["docs/backups.md", []],
+  ["docs/guides/backups.md", []],
   [".ci/run", []],
   ["test/components/addons/dns/dns.test.ts", []],
   ["test/lab/web/web.test.ts", []],
   ["test/lab/network/dns.test.ts", ["lab/network/dns"]],
   ["test/lab/network/support/zone.sh", ["lab/network/dns"]],
   ["test/last-passes.json", []],
-  ["docs/first-site.md", ["lab/setup/first-site"]],
+  ["docs/start/first-site.md", ["lab/setup/first-site"]],
   ["components/addons/dns/plan.ts", both],
   ["lab/twin/image/init.sh", both],
   ["package-lock.json", both],
@@ -91,13 +91,13 @@ test("--changed selects a slow integration test by its folders", () => {
 test("--changed sees new, edited and moved files, and commits since another", () => {
   const concerned = (since?: string) =>
     filesConcerned(checkout, suiteFiles, changedPaths(checkout, since)).map(({ name }) => name);
-  write("docs/backups.md", "new");
+  write("docs/guides/backups.md", "new");
   expect(concerned()).toEqual([]);
   write("components/addons/ups/live/new.ts", "new");
   git(checkout, "mv", "components/addons/dns/plan.ts", "docs/plan.ts");
   expect(concerned()).toEqual(["lab/network/dns", "lab/operation/ups"]);
   commit();
-  write("docs/first-site.md", "second");
+  write("docs/start/first-site.md", "second");
   expect(concerned()).toEqual(["lab/setup/first-site"]);
   expect(concerned("HEAD~1")).toEqual([
     "lab/network/dns",

@@ -16,25 +16,28 @@ const testSupport = /^test\/(lab\/|kernel\/)?support\//;
 export const isShared = (path: string): boolean => !neither.test(path) || testSupport.test(path);
 
 /** The pages that tests execute, which count for the files that run them. */
-const executedPages: Readonly<Record<string, string>> = {
-  "lab/setup/first-site": "docs/first-site.md",
-  "lab/setup/growth": "docs/growing.md",
-  "lab/upgrades/debian-upgrade": "docs/upgrading.md",
-  "lab/applications/compose-migration": "docs/migrating-from-compose.md",
-  "lab/recovery/recovery": "docs/recovery.md",
-  "lab/applications/library-and-jobs": "docs/library.md",
+const executedPages: Readonly<Record<string, readonly string[]>> = {
+  "lab/setup/first-site": ["start/first-site", "guides/rehearsing"],
+  "lab/setup/growth": ["guides/growing", "guides/ceph"],
+  "lab/setup/shared-stacks": ["guides/stacks"],
+  "lab/upgrades/debian-upgrade": ["guides/upgrading"],
+  "lab/applications/compose-migration": ["start/migrating-from-compose"],
+  "lab/recovery/recovery": ["recovery/lost-workstation", "recovery/dead-machine"],
+  "lab/applications/library-and-jobs": ["guides/typescript", "guides/hosts"],
+  "lab/web/ways-in": ["guides/remote-access"],
 };
 
 /**
- * Tells the paths that a file depends on besides the shared ones: itself, its page and its helpers.
+ * Tells the paths that a file depends on besides the shared ones: itself, its pages and its helpers.
  * A helper in a folder named `support` stands for all of that folder, since scripts are beside it.
  */
 export function ownPathsOf(checkout: string, file: SuiteFile): (path: string) => boolean {
   const helpers = withHelpers(pathOf(file), checkout).filter((path) => !isShared(path));
   const folders = helpers.flatMap((path) => /^.*\/support\//.exec(path) ?? []);
+  const pages = (executedPages[file.name] ?? []).map((page) => `docs/${page}.md`);
   return (path) =>
     helpers.includes(path) ||
-    path === executedPages[file.name] ||
+    pages.includes(path) ||
     folders.some((folder) => path.startsWith(folder));
 }
 

@@ -41,7 +41,7 @@ export function longStops(survey: Survey): Problem[] {
       problem: `its last backup has paused or stopped it for ${duration(seconds)}`,
       advice:
         `If ${keys.join(" or ")} holds no database, it can be copied while the release runs: add a line like ` +
-        `\`${keys[0]}: live\` to \`backups.releases.${name}.volumes\`, and run \`npx croft up --stack ${stack}\` (docs/backups.md#large-volumes).`,
+        `\`${keys[0]}: live\` to \`backups.releases.${name}.volumes\`, and run \`npx croft up --stack ${stack}\` (docs/guides/backups.md#large-volumes).`,
     };
   });
 }

@@ -7,7 +7,7 @@
 known_cause() {
   case $1 in
     *"acquire the lock"*"(timeout)"*)
-      echo "$repository is locked by another backup, check or copy; try again when it has ended. If none is running, see docs/backups.md#a-stale-lock" ;;
+      echo "$repository is locked by another backup, check or copy; try again when it has ended. If none is running, see docs/recovery/repositories.md#a-stale-lock" ;;
     *"No space left on device"* | *"Insufficient free space"* | *quota*exceeded*)
       echo "the disk of $repository, or that of this host, is full; \`npx croft backup prune\` frees space among the backups" ;;
     *"Read-only file system"*) echo "the disk of $repository, or that of this host, is read-only; \`dmesg\` may say why" ;;
@@ -16,7 +16,7 @@ known_cause() {
       echo "its repository is older than the one that it knows; if you have put an older copy there, accept it as root on that host with \`rm -rf $BACKUP_HOME/.cache/borg $BACKUP_HOME/.config/borg/security/*/manifest-timestamp && systemctl start $BACKUP_UNIT\`" ;;
     *)
       printf '%s\n' "$1" | grep -qE "$DAMAGE_PATTERN" || return 1
-      echo "$repository is damaged; docs/backups.md#a-damaged-repository says how to repair it" ;;
+      echo "$repository is damaged; docs/recovery/repositories.md#a-damaged-repository says how to repair it" ;;
   esac
 }
 

@@ -77,7 +77,7 @@ class Borg:
         if re.search(r"acquire the lock.*\(timeout\)", output):
             return RepositoryLocked(
                 f"{self.repository} is locked by another backup, check or copy; try again when it has ended. "
-                "If none is running, see docs/backups.md#a-stale-lock"
+                "If none is running, see docs/recovery/repositories.md#a-stale-lock"
             )
         if full := re.search("No space left on device|Insufficient free space|quota.*exceeded", output):
             failed = f"`borg {action}` has failed: {full[0]}. The disk"
@@ -92,7 +92,7 @@ class Borg:
         cause = re.findall(r"^[\w.]*Error: .*", output, re.MULTILINE)[-1:]
         text = f"`borg {action}` has failed: {' '.join(cause or message) or f'exit code {code}'}"
         if DAMAGE.search(output):
-            return RepositoryDamaged(f"{text}. {self.repository} is damaged; see docs/backups.md#a-damaged-repository")
+            return RepositoryDamaged(f"{text}. {self.repository} is damaged; see docs/recovery/repositories.md#a-damaged-repository")
         if re.search(r"^Connection closed by remote host", output, re.MULTILINE):
             return RepositoryUnreachable(text)
         return Failure(text)

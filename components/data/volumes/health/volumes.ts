@@ -168,7 +168,9 @@ function uncovered(volume: Volume, site: Site): Problem[] {
   if (coverage !== "uncovered" || (release && allows(release, "no-backup"))) return [];
   const folder = `${volumesDirectory(site)}/${name}`;
   const add = `${foldersAdvice(site, path ?? folder)}.`;
-  const remedy = site.backups ? add : "Add a `backups` section, as docs/backups.md describes.";
+  const remedy = site.backups
+    ? add
+    : "Add a `backups` section, as docs/guides/backups.md describes.";
   return [
     {
       subject: `volume ${name}`,

@@ -68,7 +68,7 @@ export async function readyControlPlane(
   if (found === undefined) {
     const rescue =
       peers.length > 1
-        ? '; if most of them are lost for good, follow "Most control planes are lost" in docs/recovery.md'
+        ? "; if most of them are lost for good, follow docs/recovery/lost-site.md#most-control-planes-are-lost"
         : isSilent && peers[0]
           ? `; if it is lost, run ${replaceCommand(peers[0].host)}`
           : "";

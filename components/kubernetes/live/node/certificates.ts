@@ -19,7 +19,7 @@ export const renewalDays = 450;
  */
 export const urgentDays = 30;
 
-export const authorityAdvice = 'Croft renews no CA; see "Certificates" in docs/operating.md.';
+export const authorityAdvice = "Croft renews no CA; see docs/guides/upgrading.md#certificates.";
 
 /** The certificate that the kubelet presents to the API. */
 export const kubeletCertificate = "/var/lib/kubelet/pki/kubelet-client-current.pem";

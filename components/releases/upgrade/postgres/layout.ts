@@ -7,7 +7,7 @@ import { postgresMajor } from "#artifacts/newer";
 import { type ImageReference, parseImage } from "#inventory/image-reference";
 import { isWithin } from "../../containers/containers";
 
-export const conversionGuide = "docs/application-upgrades.md#postgresql";
+export const conversionGuide = "docs/guides/postgresql.md";
 
 export function majorOf(image: ImageReference | string | undefined): number | undefined {
   const parsed = typeof image === "string" ? parseImage(image) : image;

@@ -1,1 +1,1 @@
-"""Fences nodes off the CephFS, and fails their pods over. It runs on control planes; see docs/ceph.md#failover."""
+"""Fences nodes off the CephFS, and fails their pods over. It runs on control planes; see docs/guides/ceph.md#failover."""

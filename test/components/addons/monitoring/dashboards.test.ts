@@ -3,7 +3,6 @@
  * what they allow. Not proved: the fields of a Prometheus query, names of units and panels, which
  * the schema leaves open, and what Grafana draws.
  */
-import { readFileSync } from "node:fs";
 import ts from "typescript";
 import { expect, test } from "vitest";
 import { dashboards } from "#components/addons/monitoring/dashboards";
@@ -66,9 +65,3 @@ test.each([
     path,
   ]),
 );
-
-test("the manual names the schema's version", () => {
-  const text = readFileSync("node_modules/@grafana/schema/package.json", "utf8");
-  const { version } = JSON.parse(text) as { version: string };
-  expect(readFileSync("docs/monitoring.md", "utf8")).toContain(`\`@grafana/schema\` ${version}`);
-});

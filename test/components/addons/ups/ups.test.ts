@@ -67,26 +67,26 @@ test("the time of a shutdown follows the longest stop timeout", () => {
   expect(planUps(slow)).toMatchObject({ shutdownSeconds: 495, neededSeconds: 615 });
 });
 
-test("docs/power.md has the figures of optiplex", () => {
+test("docs/guides/ups.md has the figures of optiplex", () => {
   const { shutdownSeconds } = planUps(siteOf(stackDocument("optiplex")))!;
-  expect(readFileSync("docs/power.md", "utf8")).toContain(
+  expect(readFileSync("docs/guides/ups.md", "utf8")).toContain(
     `a shutdown takes up to ${shutdownSeconds} s`,
   );
 });
 
 test("the manual's options for CyberPower are accepted, and reach the driver", () => {
   const [, example] = /### CyberPower\s+```yaml([^`]+)/.exec(
-    readFileSync("docs/power.md", "utf8"),
+    readFileSync("docs/guides/ups.md", "utf8"),
   )!;
   const { ups } = parse(example!) as { ups: object };
-  expect(renderDriver(planWith(ups).own!)).toContain(
+  expect(renderDriver(planWith({ host: "m93-watch", ...ups }).own!)).toContain(
     'offdelay = "60"\nondelay = "0"\nonlinedischarge\n',
   );
 });
 
 test("the manual names Synology's limits where it describes an existing server", () =>
   expect(
-    readFileSync("docs/power.md", "utf8")
+    readFileSync("docs/guides/ups.md", "utf8")
       .split("\n## ")
       .find((text) => text.startsWith("An existing NUT server")),
   ).toMatch(/Synology.*five addresses.*separate option/s));

@@ -1,4 +1,4 @@
-/** Every way to write a file, against every way to read it. docs/ceph.md has the results. */
+/** Every way to write a file, against every way to read it. docs/guides/ceph.md has the results. */
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import type { LabSite } from "../site";

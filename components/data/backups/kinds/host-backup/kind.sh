@@ -82,7 +82,7 @@ fail_with_output() {
     *"is incorrect"* | *"maximum password retries"*)
       echo "$repository was encrypted with another passphrase; set backupPassphrase to that one" ;;
     *"acquire the lock"*"(timeout)"*)
-      echo "$repository is locked by a backup, check or copy, and keeps its passphrase; run \`npx croft up\` again when that has ended. If none is running, see docs/backups.md#a-stale-lock" ;;
+      echo "$repository is locked by a backup, check or copy, and keeps its passphrase; run \`npx croft up\` again when that has ended. If none is running, see docs/recovery/repositories.md#a-stale-lock" ;;
     *) explain_borg "$output" ;;
   esac >&2
   exit 1

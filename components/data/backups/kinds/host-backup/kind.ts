@@ -160,7 +160,7 @@ async function historyWarnings(
   if (there && !there.facts["gone"]) return [];
   return [
     `the backups made so far stay in ${from}, where \`restore\`, \`rollback\` and \`status\` will no longer look. To take them along, ` +
-      `copy the contents of that directory to ${to} before \`npx croft up\`; see docs/backups.md#moving-the-backups`,
+      `copy the contents of that directory to ${to} before \`npx croft up\`; see docs/guides/backups.md#moving-the-backups`,
   ];
 }
 

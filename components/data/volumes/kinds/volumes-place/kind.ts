@@ -13,7 +13,7 @@ const OWN_DISK = script("read_own_disk");
 const CLAIMS = script("read_claims");
 
 const folder = `${ownFolder}/volumes`;
-const move = 'move them as "Moving volumes" in docs/volumes.md says';
+const move = "move them as docs/guides/volumes.md#moving-shared-volumes says";
 const online = (hosts: readonly HostAccess[]) => hosts.filter(({ offline }) => offline !== true);
 
 /** One sentence for each of these nodes that has data on its own disk. */
@@ -24,7 +24,7 @@ async function leftBehind(reader: Reader, nodes: readonly HostAccess[]): Promise
     if (claims.length === 0) return [];
     return (
       `${access.host} has the data of ${claims.join(", ")} in ${folder}, and their containers would get empty folders; ` +
-      `share them where they are with \`${sharingLine(access.host)}\` and no \`storage\`, or undo this edit and first make them local, as "From one machine to two" in docs/growing.md says, or ${move}`
+      `share them where they are with \`${sharingLine(access.host)}\` and no \`storage\`, or undo this edit and first make them local, as docs/guides/growing.md#from-one-machine-to-two says, or ${move}`
     );
   });
   return (await Promise.all(results)).flat();
