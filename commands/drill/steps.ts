@@ -33,7 +33,7 @@ type CopyPod = Pod & { readonly status?: { readonly podIPs?: readonly { readonly
 export const podsOf = (api: KubernetesApi, { namespace }: Release) =>
   api.list<CopyPod>(`/api/v1/namespaces/${namespace}/pods`);
 
-/** As long as Helm waits. */
+/** For the pods to get their addresses. Their readiness has the `timeout` of the release. */
 const readySeconds = 300;
 const describePods = (pods: readonly Pod[]) =>
   pods.map((pod) => `pod ${pod.metadata.name}: ${troubleOf(pod)}`).join("; ");

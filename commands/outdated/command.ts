@@ -19,9 +19,11 @@ const usage = `${command("outdated", "[RELEASE[/CONTAINER]...] [--stack STACK] [
 
 Lists newer versions of the inventory's images and published charts, and of Kubernetes, containerd and Ceph. With names, it
 checks only those releases. It compares only tags of the same shape, and notices when a tag like \`latest\` has moved. It
-changes nothing, and contacts no host of the site.
+does not check a chart's images.
 
-  --json  one line of JSON, which includes what is up to date
+  --json  print ownCharts, the releases whose charts are in the project, and all versions. Each has name, kind (image, chart,
+          kubernetes, containerd or ceph), source, current and newer, and may have movedTo (a digest), incomparable and error.
+          newer is an ascending list of { version, caveat }; a caveat is major, dump-and-restore, other-variant or newer-croft
 
 If a registry cannot be asked, the other results are still listed, and the exit status is 1. Otherwise it is 0, also if there
 are newer versions. \`${command("update")}\` writes those of a release into the inventory.`;

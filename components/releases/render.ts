@@ -97,6 +97,7 @@ function renderPod(leader: Container, all: readonly Container[], context: Render
     tolerations: taints.map((taint) => ({ key: taint.split(/[=:]/)[0], operator: "Exists" })),
     hostNetwork,
     groups: [...new Set(members.flatMap(({ groups = [] }) => groups))].sort((a, b) => a - b),
+    // Two pods would compete for a port or a device, or write to the same files.
     stopsFirst:
       hostNetwork ||
       members.some(

@@ -83,18 +83,14 @@ const release = z
   .strictObject({
     namespace: dnsLabel
       .optional()
-      .describe(
-        "Namespace to install the release into; it is created if it does not exist. The default is the release's name.",
-      )
+      .describe("Its namespace, which is created if necessary. The default is the release's name.")
       .meta({ examples: ["wiki"] }),
     chart: chart
       .optional()
       .describe(
-        "Path of a chart directory, a .tgz or a folder of manifests, relative to the project, or the URL of a published chart, which also " +
-          "requires `version`. The URL is either an OCI reference (`oci://registry.example.org/charts/wiki`) or a " +
-          "repository's URL followed by the chart's name (`https://charts.example.org/wiki`). Croft passes " +
-          "`global.chartDigest` to a chart in the project, so its values.schema.json must allow `global` if it forbids " +
-          "unknown values.",
+        "A chart directory, a .tgz or a folder of manifests, relative to the project, or a URL with a `version`: " +
+          "an OCI reference, or a repository followed by the chart's name (`https://charts.example.org/wiki`). A " +
+          "chart in the project must accept the value `global.chartDigest`.",
       )
       .meta({ examples: ["charts/visits", "oci://registry.example.org/charts/wiki"] }),
     version: version(chartVersionPattern, "1.2.3")
@@ -113,18 +109,15 @@ const release = z
       .record(z.string(), origin)
       .optional()
       .describe(
-        "The release's secrets, by name. A `generated` secret is derived from the stack secret `croft:secretSeed`, " +
-          "and a `given` one is read from the stack secret `croft:RELEASE.NAME`. Refer to one as `$(secret:NAME)` in " +
-          "`environment`, `files` and `values`, or as `$(secret:RELEASE.NAME)` from another release. A chart can also " +
-          "read them from the Secret `RELEASE-secrets`.",
+        "[Secrets](../guides/applications.md#secrets) by name, each `generated` or `given`. Another release refers " +
+          "to one as `$(secret:RELEASE.NAME)`. A chart can also read them from the Secret `RELEASE-secrets`.",
       )
       .meta({ examples: [{ password: "generated" }] }),
     values: z
       .record(z.string(), z.unknown())
       .optional()
       .describe(
-        "Helm values, as plain data. Do not put secret values here: write `$(secret:NAME)` to refer to one of the " +
-          "`secrets`. `null` removes a default of the chart.",
+        "Helm values. Write a secret as `$(secret:NAME)`. `null` removes a default of the chart.",
       ),
     ...chartFields,
     timeout: numberOrText(

@@ -9,15 +9,12 @@ export const buildsSection = section(
       hosts: z
         .array(dnsLabel)
         .describe(
-          "The workers that build images and keep them in a registry, at most one for each architecture. For any " +
-            "other architecture, it is the first worker by name.",
+          "The workers that build and keep images, one for each architecture. The default is the first by name.",
         )
         .meta({ examples: [["node1"]] }),
     })
     .optional()
-    .describe(
-      "Where the images of containers with `build` are [built](../guides/builds.md). They do not need this section.",
-    ),
+    .describe("Where images are [built](../guides/builds.md)."),
 );
 
 declare module "#inventory/sections" {

@@ -83,6 +83,7 @@ export function factsOf(
 const gracePeriodOf = (workload: Released) =>
   Number(podSpecOf(workload)["terminationGracePeriodSeconds"]) || 0;
 
+/** Those that `status` and the alerts can watch: both compute due times in UTC. */
 function cronJobsOf(objects: readonly Released[]): ChartFacts["cronJobs"] {
   return ofKind(objects, "CronJob")
     .filter((cronJob) => !isDeclaredStopped(cronJob) && hookEventsOf(cronJob) === "")

@@ -70,9 +70,9 @@ export const buildField = z
   })
   .optional()
   .describe(
-    "A folder with a Dockerfile, relative to the project, instead of an `image`. A worker [builds](../guides/builds.md) it " +
-      "whenever its content has changed. The mapping form has the folder as `context`, and accepts `dockerfile`, " +
-      "`args` and `target` as in Docker Compose. Its `pin` names an earlier build to run instead.",
+    "A folder with a Dockerfile to [build](../guides/builds.md), relative to the project, instead of an " +
+      "`image`. A mapping has `context`, `dockerfile`, `args` and `target` as in Docker Compose, and `pin` to " +
+      "run an earlier build.",
   )
   .meta({ examples: ["../toy"] });
 

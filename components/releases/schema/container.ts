@@ -106,9 +106,7 @@ export const containerFields = {
   command: z
     .array(z.string())
     .optional()
-    .describe(
-      "Overrides the image's CMD, as in Docker Compose. These are the arguments of the entrypoint.",
-    )
+    .describe("Overrides the image's CMD: the arguments of the entrypoint.")
     .meta({ examples: [["--verbose"]] }),
   environment: z
     .record(
@@ -119,14 +117,14 @@ export const containerFields = {
     )
     .optional()
     .describe(
-      "Environment variables. `$(secret:NAME)` in a value is replaced by one of the `secrets`.",
+      "Environment variables. They may contain `$(secret:NAME)`, and no other `$` is special.",
     )
     .meta({ examples: [{ TZ: "Europe/Oslo" }] }),
   files: z
     .record(z.string(), z.string())
     .optional()
     .describe(
-      "Contents of small read-only files, by path in the container. They may contain `$(secret:NAME)`.",
+      "Contents of read-only files by path, up to 200 KiB in all. They may contain `$(secret:NAME)`.",
     )
     .meta({ examples: [{ "/etc/motd": "Welcome" }] }),
   trustSiteCa: z
@@ -138,8 +136,8 @@ export const containerFields = {
     .array(port)
     .optional()
     .describe(
-      "Ports that other containers can reach under this container's name, in addition to the port of `page`. The " +
-        "readiness probe uses the port of `page`, or else the first TCP port.",
+      "Ports at which other containers reach this one, besides that of `page`. With neither, all ports are " +
+        "reachable.",
     )
     .meta({ examples: [[1883, "53/udp"]] }),
   metrics: z
@@ -168,10 +166,10 @@ export const containerFields = {
     .record(z.string(), volume)
     .optional()
     .describe(
-      "Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: " +
-        "html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk " +
-        "of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder of the shared " +
-        "filesystem or of the container's `host`. Both mappings accept `readOnly: true`.",
+      "[Volumes](../concepts/data.md#where-data-are) by mount path: a size, or a mapping. Containers share `{ " +
+        "size: 10Gi, name: html }`. `local` says whether it is on the disk of the container's `host`, and `disk` " +
+        "names [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder or file of " +
+        "the shared filesystem or the `host`. Both mappings accept `readOnly`.",
     )
     .meta({ examples: [{ "/config": "10Gi" }] }),
   ...resourceFields,
@@ -230,9 +228,7 @@ export const containerFields = {
         .meta({ examples: [["ALL"]] }),
     })
     .optional()
-    .describe(
-      "Linux capabilities of the container. A container with `devices` has all capabilities.",
-    )
+    .describe("Linux capabilities. A container with `devices` has all.")
     .meta({ examples: [{ add: ["NET_ADMIN"] }] }),
   readOnlyRoot: z
     .boolean()
@@ -252,21 +248,21 @@ export const containerFields = {
   stopTimeout: stopTimeout
     .optional()
     .describe(
-      "Time allowed between SIGTERM and SIGKILL, that is, the pod's termination grace period. The default is `2m` " +
-        "with a writable volume, and `30s` without.",
+      "Time between SIGTERM and SIGKILL. The default is `2m` with a writable volume, and `30s` without.",
     )
     .meta({ examples: ["5m"] }),
   host: dnsLabel
     .optional()
     .describe(
-      "The worker to run on. By default, any worker. For a chart, the worker whose disk has its claims.",
+      "The worker to run on, whatever its taints. By default, `volumes.defaultHost` if the release has a local " +
+        "volume, or else any. For a chart, the worker with its claims.",
     )
     .meta({ examples: ["node1"] }),
   network: dnsLabel
     .optional()
     .describe(
-      "Name of another container of the release, whose pod and `localhost` this one shares, or `host` for host " +
-        "networking.",
+      "Another container, whose pod and `localhost` this one shares, or `host` for host networking, whose ports " +
+        "are not checked for conflicts.",
     )
     .meta({ examples: ["host"] }),
   sidecar: z
@@ -280,15 +276,15 @@ export const containerFields = {
   runBefore: dnsLabel
     .optional()
     .describe(
-      "Name of another container of the release. This one becomes an init container of its pod, such as a database " +
-        "migration: it must run to completion each time before the other starts.",
+      "Makes this an init container of the one named. It runs at every start of each replica, so it must be safe " +
+        "to repeat. Several run in name order.",
     )
     .meta({ examples: ["app"] }),
   schedule: schedule
     .optional()
     .describe(
-      "Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a " +
-        "[scheduled job](../guides/applications.md#scheduled-jobs), which runs to completion at these times.",
+      "Makes the container a [scheduled job](../guides/applications.md#scheduled-jobs): a cron schedule in UTC, " +
+        "`@hourly`, `@daily`, `@weekly`, `@monthly` or `@yearly`.",
     )
     .meta({ examples: ["0 3 * * *"] }),
   replicas: z
@@ -296,7 +292,9 @@ export const containerFields = {
     .min(0)
     .max(100)
     .optional()
-    .describe("Number of replicas; 0 stops the container. All replicas share the same volumes.")
+    .describe(
+      "Number of replicas, which share their volumes. 0 stops the container, or pauses a job.",
+    )
     .meta({ default: containerDefaults.replicas, examples: [2] }),
 };
 

@@ -76,9 +76,8 @@ export const exposeFields = {
   externalTrafficPolicy: oneOf(["Cluster", "Local"])
     .optional()
     .describe(
-      "With `Local`, the application sees the IP address of each client that connects to `address`, and not that " +
-        "of a node. Only a node that runs one of its pods then announces the address, so all Services at the " +
-        "address must lead to the same pods, and these must run on nodes in the home network.",
+      "With `Local`, the application sees the IP addresses of the clients at `address`. All Services there must " +
+        "then lead to the same pods, on nodes in the home network.",
     )
     .meta({ default: "Cluster", examples: ["Local"] }),
 };

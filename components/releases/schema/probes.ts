@@ -39,9 +39,9 @@ export const probeFields = {
     )
     .optional()
     .describe(
-      "Readiness probe, every ten seconds, instead of the check of a port: a command that runs in the container, or an HTTP " +
-        "request like `{ path: /health, port: 8080 }`. The container receives traffic only while it is ready. With `none`, " +
-        "it is ready as soon as it runs, and no run fails for the answer of its web app. A chart takes only `none`.",
+      "Readiness probe, every 10 s with a timeout of 30 s: a command, or an HTTP request like `{ path: /health, " +
+        "port: 8080 }`. By default, the port of `page`, or else the first TCP port, must accept connections. Only " +
+        "a ready container gets traffic. `none`, which a chart takes too, also skips the check of its web app.",
     )
     .meta({ examples: [["redis-cli", "ping"]] }),
   liveness: numberOrText(
@@ -50,8 +50,8 @@ export const probeFields = {
   )
     .optional()
     .describe(
-      "Restarts the container when its `healthcheck` has failed for this long. " +
-        "It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.",
+      "Restarts the container when its `healthcheck` has passed once, and then fails for this long. Allow more " +
+        "than any migration takes. By default, nothing restarts.",
     )
     .meta({ examples: ["2m"] }),
 };

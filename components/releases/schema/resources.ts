@@ -39,7 +39,8 @@ export const resourceFields = {
   memoryRequest: text(sizeReason)
     .optional()
     .describe(
-      "Memory request: how much of its node's memory is set aside for the container. It cannot exceed `memory`.",
+      "Memory that its node sets aside, twice during a rolling update. Pods that exceed their requests are " +
+        "evicted first.",
     )
     .meta({ default: `${leastMebibytes}Mi`, examples: ["512Mi"] }),
   cpu: cpu
