@@ -39,7 +39,7 @@ interrupted, run it again.
   --at TIME    use the newest backup whose time starts with TIME, like 2026-11-30; by default the newest of all
   --from-copy  read the downloaded copy instead of the site's repositories; the state comes directly from the bucket
   --list       list the files of a release's backup, and restore nothing
-  --to FOLDER  restore into this folder on the host instead of the original location
+  --to FOLDER  restore into this folder instead, on the host that reads the backup
   --yes        do not ask for confirmation; for scripts
 ${skipUsage}`;
 

@@ -76,8 +76,9 @@ export const backupsLayer: Layer = {
   secrets: {
     backupPassphrase: "Encrypts the [backups](../guides/backups.md). Keep a copy outside the site.",
     bucketKeyId:
-      "Key ID for the bucket with the [copy of the backups](../guides/backup-copy.md). Keep a copy outside the site.",
-    bucketSecretKey: "The secret key that belongs to `bucketKeyId`. Keep a copy outside the site.",
+      "Key ID (at Backblaze B2, `keyID`) for the bucket with the [copy of the backups](../guides/backup-copy.md). Keep a copy outside the site.",
+    bucketSecretKey:
+      "The secret key (`applicationKey`) of `bucketKeyId`. Keep a copy outside the site.",
     stateKey:
       "Authenticates the [backups of the state](../concepts/state.md#its-backup) after a `pulumi up` at whose prompt the passphrase was typed.",
   },

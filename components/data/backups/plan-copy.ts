@@ -8,7 +8,7 @@ import { backupServers, planBackups } from "./plan";
 export interface CopyPlan {
   /**
    * The host that makes it. Its state does not count: the timer could not be removed from a host
-   * that is offline.
+   * that is offline. So there is no copy while it is down, even of a shared filesystem.
    */
   readonly host: Host;
   /** Has the repositories. */

@@ -14,7 +14,9 @@ export interface ReleaseBackupsPlan {
   /** The plan of the host that backs them up. */
   readonly by: HostBackupPlan;
   /**
-   * The repository of the control plane that this host stands in for, which it writes to.
+   * The repository of the control plane that this host stands in for, which it writes to. Borg's
+   * encryption then relies on the server to keep the counters of the two clients apart.
+   * @see "Attack model" in Borg's manual
    * @default absent: it uses its own
    */
   readonly borrowed?: Pick<HostBackupPlan, "repository" | "hostKey">;

@@ -164,6 +164,10 @@ export const clockScript = shellScripts(
   backupConstants,
 )('settle_clock "$@"');
 
+/**
+ * Only the backups of releases have a watchdog. If that of the host's own files hangs, they do not
+ * run after it, and the alert `BackupOld` is what reports it.
+ */
 export function renderUnit({ cluster }: Pick<HostBackupPlan, "cluster">): string {
   return `[Unit]
 Description=Backup of this host

@@ -138,29 +138,27 @@ const release = z
     before: named(shellCommand)
       .optional()
       .describe(
-        "Shell commands to run before the backup, by container name (one of the `programs`, or a container of the " +
-          "chart). What they write to a volume is included in the backup. If a command fails, the backup counts as " +
-          "failed.",
+        "Shell commands to run before the backup, by container name, for up to an hour each. They must write into a " +
+          "volume. If one fails, the backup is made, but counts as failed.",
       )
       .meta({ examples: [{ db: "mariadb-dump --all-databases >/var/lib/mysql/dump.sql" }] }),
     check: named(shellCommand)
       .optional()
       .describe(
-        "Shell commands that `npx croft drill` runs in its copy of the release, by container name. The drill fails if one " +
-          "of them does ([guide](../guides/application-upgrades.md#drills)).",
+        "Shell commands that must succeed in a [drill](../guides/application-upgrades.md#drills), by container name, within " +
+          "an hour each.",
       )
       .meta({ examples: [{ db: "mariadb-check --all-databases" }] }),
     volumes: z
       .record(z.string(), backupMode)
       .optional()
       .describe(
-        "How volumes are copied, by a volume's name or its `path`: `paused` for a database, `stopped` to replace " +
-          "its pods for the copy, `live` for a [library](../guides/backups.md#large-volumes) that is copied while the release runs, and " +
-          "`none` for a cache. The default is `paused`, and `live` for [a `path`](../guides/backups.md#large-volumes) that several releases write.",
+        "[How volumes are copied](../guides/backups.md#large-volumes), by name or `path`: `paused`, `stopped`, `live` or `none`. " +
+          "The default is `paused`, `live` for a `path` without a database that several releases write, and `none` for a system folder.",
       )
       .meta({ examples: [{ library: "live", thumbnails: "none" }] }),
   })
-  .describe("Backup settings of one release. Write `{}` if no command has to run first.");
+  .describe("Backup settings of one release.");
 
 const exampleEndpoint = "https://s3.eu-central-003.backblazeb2.com";
 const endpointUrl = httpUrl(exampleEndpoint, { path: true });
@@ -193,8 +191,7 @@ const schema = z
       .describe(
         "Backup destination: a folder on a host (`nas:/srv/backups`), a folder on the shared filesystem " +
           "(`/srv/home/backups`), or an external server (`ssh://u123@box.example.com/./home`). Path segments may " +
-          "contain letters, digits and . _ - only. Each host gets its own repository there. Required unless " +
-          "`repositories` is set.",
+          "contain letters, digits and . _ - only. Required unless `repositories` is set.",
       )
       .meta({ examples: ["nas:/srv/backups"] }),
     hostKey: hostKey
@@ -204,23 +201,22 @@ const schema = z
     repositories: named(repository)
       .optional()
       .describe(
-        "One repository for every host, by host name. Use it instead of `to` with a hosting provider that assigns " +
-          "repository URLs itself, such as BorgBase.",
+        "A repository for every host, in place of `to`, at a provider that assigns their URLs, such as BorgBase.",
       ),
     folders: z
       .array(source)
       .min(1, { error: "is empty; name a folder, or remove it to use the default" })
       .default(defaults.folders)
       .describe(
-        "Folders to back up on each host; `/` is the entire machine. They need not exist on every host. Files on the " +
-          "shared filesystem are backed up only once.",
+        "Folders to back up on each host that has them. `/` includes all mounted disks and shares, but no temporary " +
+          "files, caches or container images, and is not bootable. Shared files are backed up only once.",
       ),
     exclude: z
       .array(excluded)
       .optional()
       .describe(
-        "Files and folders inside `folders` that the backups of hosts leave out, as absolute paths without wildcards. " +
-          "The backups of releases are not affected.",
+        "Paths inside `folders` that the backups of hosts leave out, without wildcards. Name shared files by their " +
+          "mount point. The backups of releases are not affected.",
       )
       .meta({ examples: [["/home/me/Downloads"]] }),
     releases: named(release)
@@ -233,8 +229,8 @@ const schema = z
     copyTo: bucket
       .optional()
       .describe(
-        "An S3 bucket that gets a copy of the repositories every day. Only for a `to` in the site. Its keys are secrets " +
-          "of the stack ([guide](../guides/backup-copy.md)).",
+        "An S3 bucket that gets a [daily copy](../guides/backup-copy.md) of the repositories. Only for a `to` in the site, " +
+          "on a filesystem with hard links.",
       ),
     keep: z
       .strictObject({
@@ -243,10 +239,12 @@ const schema = z
         monthly: kept("months", 0, defaults.keep.monthly),
       })
       .prefault({})
-      .describe("Retention policy for backups."),
+      .describe(
+        "Retention. Releases also keep all backups of the last two days, and the state those of the last week.",
+      ),
   })
   .describe(
-    "Nightly encrypted Borg backups of every host. They require a passphrase ([guide](../guides/backups.md)).",
+    "Encrypted Borg [backups](../guides/backups.md) of every host, which start between 01:00 and 05:00, or at the next boot.",
   );
 
 function targetOf({ to, hostKey = "", repositories = {} }: z.infer<typeof schema>): Target {

@@ -9,6 +9,8 @@ import { isWithin } from "#inventory/validate/mounts";
  * - `folder`: as a part of a folder in the backup of a host, or of another release.
  * - `none`: the inventory says that they need none.
  * - `uncovered`: they do not, and nobody has decided that.
+ *
+ * No mode uses a CephFS snapshot, in which files that are deleted afterwards can become unreadable.
  */
 export type Coverage = "paused" | "stopped" | "live" | "folder" | "none" | "uncovered";
 

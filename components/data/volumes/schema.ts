@@ -35,7 +35,9 @@ const schema = z
   .strictObject({
     class: dnsLabel
       .default("shared")
-      .describe("Name of the StorageClass, which is the cluster's default.")
+      .describe(
+        "Name of the default StorageClass. It serves `ReadWriteMany`, but has no snapshots or block volumes.",
+      )
       .meta({ examples: ["shared"] }),
     erase: z
       .array(claim)

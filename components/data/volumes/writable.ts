@@ -1,4 +1,7 @@
-/** Where applications can create symbolic links, which root must not follow. */
+/**
+ * Where applications can create symbolic links, which root must not follow. A `path` is known only
+ * while the inventory declares it, so the links in that of a removed release are followed.
+ */
 import { type Host, isNode, type Site } from "#inventory/site";
 import { isWithin } from "#inventory/validate/mounts";
 import { sharedStorage } from "./live/folders";

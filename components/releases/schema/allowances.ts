@@ -20,7 +20,7 @@ export const allowField = z
   .array(oneOf(allowances))
   .optional()
   .describe(
-    "Risks that are intended, so that Croft neither reports nor prevents them ([guide](../concepts/data.md)).",
+    "Risks that Croft neither reports nor prevents. Each warning or refusal names the value that accepts it.",
   )
   .meta({ examples: [["forced-stop"]] });
 

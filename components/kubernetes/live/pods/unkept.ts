@@ -1,6 +1,7 @@
 /**
  * The rule that Croft replaces no pod that has data outside its volumes. unkept.py says what counts
- * as data.
+ * as data. A shutdown on battery, failover, the mount watchdog and the replacement of a dead host
+ * do not ask, since they cannot wait for the owner, or the data are out of reach already.
  */
 import type { Site } from "#inventory/site";
 import type { HostAccess } from "#provider/access";
