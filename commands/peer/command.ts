@@ -15,7 +15,7 @@ private key. With --tinc or --ceph, it writes files instead.
 
   --qr            print it as a QR code, for the WireGuard app of a phone; needs qrencode
   --no-dns        leave out the site's DNS servers
-  --tinc FOLDER   write tinc's files, which belong in /etc/tinc/croft
+  --tinc FOLDER   write tinc's files, which belong in /etc/tinc/croft for the unit tinc@croft
   --ceph FOLDER   write Ceph's configuration and the peer's key, which belong in /etc/ceph`;
 
 /** @throws UsageError */

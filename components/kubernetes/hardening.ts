@@ -11,6 +11,11 @@ export type Flags = Readonly<Record<string, string>>;
  * Every API server has the key, so that all can decrypt before one encrypts, and still can when the
  * setting is removed or an etcd snapshot is restored. The numbers in the comments are checks of the
  * CIS Kubernetes Benchmark 1.12.
+ *
+ * By kube-bench's definitions, which were read but not run, two scored checks still fail. 1.1.12
+ * wants a user `etcd`, but kubeadm runs etcd as root. 1.2.5 wants the kubelets' certificates
+ * verified, which would need a controller that approves each renewal; the mesh authenticates both
+ * ends of those connections instead.
  */
 export function apiServerFlags(hardened: boolean): Flags {
   const file = hardened ? encryptionFiles.encrypting : encryptionFiles.decrypting;
@@ -75,8 +80,8 @@ function renderEncryption(providers: readonly object[]): string {
 
 /**
  * Logs who changes an object, reads a Secret or enters a container, without any content. The
- * cluster's own routine is left out, so that an idle site writes almost nothing. The first rule
- * that matches decides, and without one nothing is logged.
+ * cluster's own routine is left out, so that an idle site writes almost nothing to an SD card. The
+ * first rule that matches decides, and without one nothing is logged.
  * @see kubernetes.io, "Auditing"
  */
 const auditPolicy = {

@@ -76,13 +76,13 @@ export const endpointFields = {
       checkIp: httpUrl("https://ip.example.org/", { path: true })
         .optional()
         .describe(
-          "URL that answers with the client's public address. The default is inadyn's choice for the provider.",
+          "URL that answers with the client's public address. The default is inadyn's choice, which falls back to api.ipify.org.",
         )
         .meta({ examples: ["https://ip.example.org/"] }),
     })
     .optional()
     .describe(
-      "Keeps the IPv4 address of `endpoint` current, with inadyn on the `endpointHost`. The account's password or " +
+      "Updates the IPv4 address of `endpoint` within five minutes, with inadyn on the `endpointHost`. The password or " +
         "token is the stack secret `dynamicDnsPassword`.",
     ),
 };

@@ -46,7 +46,8 @@ export const meshLayer: Layer = {
   networks: meshNetworks,
   preparation: prepareMesh,
   secrets: {
-    dynamicDnsPassword: "Password or token for [dynamic DNS](../guides/remote-access.md).",
+    dynamicDnsPassword:
+      "Password or token for [dynamic DNS](../guides/remote-access.md). Cloudflare's must be able to edit the zone.",
   },
   secretFaults: dynamicDnsFaults,
   health: { mesh: meshTopic },

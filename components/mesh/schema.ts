@@ -25,8 +25,7 @@ const schema = z
   .strictObject({
     kind: oneOf([...carriers, "both"])
       .describe(
-        "The VPN that the mesh uses. `both` runs tinc and WireGuard side by side with the same addresses, for " +
-          "migrating from one to the other. The old one can be removed once the new one connects every pair of hosts.",
+        "The mesh's VPN. `both` is for migrating from one to the other, which cannot end while a host is `offline`.",
       )
       .meta({ examples: ["wireguard"] }),
     prefer: oneOf(carriers)

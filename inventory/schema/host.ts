@@ -57,9 +57,8 @@ const shared = {
   facing: oneOf(facings)
     .optional()
     .describe(
-      "The network that the host is exposed to. `internet`: a firewall blocks all traffic from outside the mesh " +
-        "except SSH, the mesh's own ports and, on a load balancer, the exposed releases. `home`: the network is " +
-        "trusted, so there is no firewall. Required if `address` is a public IPv4 address and `behind` is not set.",
+      "The network that the host is exposed to, which selects its [firewall](../concepts/security.md#the-defaults). " +
+        "Required if `address` is a public IPv4 address and `behind` is not set.",
     )
     .meta({ default: defaults.facing }),
   packages: z
@@ -148,10 +147,9 @@ export const host = z
     behind: dnsLabel
       .optional()
       .describe(
-        "A name of your choice for the NAT router that the host is behind. Hosts behind the same router connect to " +
-          "each other at `address`. Beyond those, the host can connect only to hosts that are not behind NAT, and one " +
-          "of these relays its traffic to the rest. Required on hosts at home if another host faces the internet and a " +
-          "roaming peer uses WireGuard.",
+        "Your name for the NAT router that the host is behind. Hosts behind the same router connect at `address`. " +
+          "Between different routers, WireGuard relays through the `endpointHost`, or else the first running host by " +
+          "name without `behind`.",
       )
       .meta({ examples: ["home"] }),
     state: oneOf(states)
@@ -184,9 +182,8 @@ export const peer = z
     behind: dnsLabel
       .optional()
       .describe(
-        "Name of the NAT router, only for a peer that never leaves that router's network. It then reaches the hosts " +
-          "there at their `address`. Any other peer connects to the hosts that are not behind NAT, and one of these " +
-          "relays its traffic to the rest.",
+        "Name of the NAT router, only for a peer that never leaves its network. It then reaches the hosts there " +
+          "without a relay, and gets no DNS servers from the mesh.",
       )
       .meta({ examples: ["home"] }),
   })

@@ -19,14 +19,14 @@ const schema = z
       .min(1, { error: "is empty; remove it to use the router" })
       .optional()
       .describe(
-        "Addresses of the upstream DNS servers, which resolve all other names. The default is the router, that is, " +
-          "each host's default gateway.",
+        "Addresses of the DNS servers for all other names. The default is the host's default gateway when " +
+          "`croft-dns.service` starts.",
       )
       .meta({ examples: [["9.9.9.9", "149.112.112.112"]] }),
   })
   .describe(
     "DNS servers for the home network and the pods. They resolve the names of hosts, neighbours, web apps, and " +
-      "releases that have an `address`. `dns: {}` is enough to enable them.",
+      "releases that have an `address`. All but web apps are under `domain`, or else `SITE.internal`. `{}` enables them.",
   );
 
 export const dnsSection = section(

@@ -8,7 +8,7 @@ const rbac = "rbac.authorization.k8s.io";
 /**
  * kube-network-policies on every node. The kernel hands it the first packet of each connection of a
  * pod that a policy selects. It runs without `--fail-open`, so these packets are dropped while it
- * is down.
+ * is down. It keeps working without the API, but needs it to start.
  *
  * Unlike upstream's manifest, it is not privileged and has no access to containerd's NRI socket.
  * That would only let it admit a new pod's connections a moment sooner.

@@ -34,10 +34,7 @@ const headerName = text((value) =>
 export const accessFields = {
   from: oneOf(audiences)
     .optional()
-    .describe(
-      "Who may visit the web apps of releases, unless a `page` has its own `from`. `home`: only the home network and " +
-        "the mesh. `internet`: everybody. It does not apply to `pages`.",
-    )
+    .describe("The default for `from` in each `page` of a release. It does not apply to `pages`.")
     .meta({ default: "home", examples: ["internet"] }),
   homeNetworks: z
     .array(network("100.64.0.0/10"))
@@ -74,8 +71,8 @@ export const accessFields = {
         .array(headerName)
         .default(autheliaHeaders)
         .describe(
-          "Headers of the service's response that the application receives. Traefik removes them from the client's " +
-            "request.",
+          "Headers of the service's response that the application receives. Traefik removes them from clients' " +
+            "requests, but only on routes with a `login`.",
         )
         .meta({ examples: [["X-Auth-Request-User"]] }),
     })

@@ -24,9 +24,10 @@ export const webLayer: Layer = {
   listeners: webListeners,
   preparation: prepareWeb,
   secrets: {
-    "webPassword.USER": "Password of one of [`web.users`](../guides/web-access.md#a-login).",
+    "webPassword.USER":
+      "Password of one of [`web.users`](../guides/web-access.md#a-login). Only 72 bytes count.",
     "lego:VARIABLE":
-      "A credential of the [DNS provider](../guides/certificates.md) for ACME's DNS-01 challenge.",
+      "A credential of the [DNS provider](../guides/certificates.md) for DNS-01. A new one is first used at the next renewal.",
   },
   secretFaults: (site, secrets) => [
     ...userPasswordFaults(site, secrets),

@@ -148,7 +148,7 @@ export function planWeb(site: Site): WebPlan | undefined {
 /**
  * "wiki" for the first host name of the release wiki, and "wiki.docs" for its host name "docs". So
  * a release keeps its resources and its certificate when it gets more routes. No release has a dot
- * in its name.
+ * in its name. Moving another host name to the front swaps the ids, and reissues both certificates.
  */
 function hostId({ name, pages }: Release, page: Page): string {
   return page.name === pages[0]!.name ? name : `${name}.${labelOf(page)}`;

@@ -121,9 +121,8 @@ const schema = z
       .meta({ examples: ["home.internal"] }),
     certificates: oneOf(["own", "letsencrypt"])
       .describe(
-        "Issuer of the TLS certificates. `own`: the site's own CA, whose root certificate is the stack output " +
-          "`webAuthority`. `letsencrypt`: Let's Encrypt, which must be able to reach each host name on port 80 from the " +
-          "internet (HTTP-01), unless `dnsProvider` is set.",
+        "Issuer of the [TLS certificates](../guides/certificates.md): the site's own CA, or Let's Encrypt, which uses " +
+          "HTTP-01 unless `dnsProvider` is set.",
       )
       .meta({ examples: ["own"] }),
     dnsProvider: text(dnsProviderFault)
@@ -145,8 +144,7 @@ const schema = z
     email: email
       .optional()
       .describe(
-        "Email address of the ACME account. The default is `hostmaster@` followed by the domain. Let's Encrypt sends " +
-          "no expiry reminders to it.",
+        "Email address of the ACME account, which need not exist. The default is `hostmaster@DOMAIN`.",
       )
       .meta({ examples: ["me@example.org"] }),
     acme: z
@@ -166,8 +164,8 @@ const schema = z
       .boolean()
       .optional()
       .describe(
-        "A static page at the `domain` itself, for the home network and the mesh only. It links to all web apps, and " +
-          "offers the root certificate of the site's own CA. It is on by default, unless the site has a `dnsProvider`.",
+        "A private page at the `domain` itself, which lists all web apps and offers the site's root certificate. It is " +
+          "on by default, unless the site has a `dnsProvider`.",
       )
       .meta({ examples: [false] }),
     pages: named(backend)
@@ -180,16 +178,13 @@ const schema = z
     fromInternet: z
       .array(dnsLabel)
       .optional()
-      .describe(
-        "Entries of `pages` that are reachable from the internet. The others are reachable only from the home network " +
-          "and the mesh.",
-      )
+      .describe("Entries of `pages` that are public. The others are private.")
       .meta({ examples: [["files"]] }),
     ...accessFields,
   })
   .describe(
     "HTTPS reverse proxy (Traefik) for the releases that have a `page`, and for web apps outside the cluster. It " +
-      "uses ports 80 and 443 on the load balancers and on every worker.",
+      "uses ports 80 and 443 on the load balancers and on every untainted worker. A request may take 12 hours.",
   );
 
 /**

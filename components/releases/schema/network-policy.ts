@@ -15,7 +15,9 @@ const networkPolicy = z.strictObject({
   from: z
     .array(dnsLabel)
     .optional()
-    .describe("Other releases that may connect to this one, on any port.")
+    .describe(
+      "Other releases that may connect to this one, on any port. For a chart, so may all pods in its namespace that belong to no release.",
+    )
     .meta({ examples: [["blog"]] }),
   to: z
     .array(destination)

@@ -94,16 +94,15 @@ const page = z.strictObject({
   path: routePath
     .optional()
     .describe(
-      "Routes only this path and those below it: `/api` matches /api and /api/users, but not /apis. The backend " +
-        "receives the whole path. Routes with different paths can share a `name`, also across releases, and the " +
-        "longest match wins.",
+      "Routes only this path and those below it, without stripping it: `/api` matches /api/users, but not /apis. " +
+        "Routes can share a `name`, also across releases, and the longest match wins.",
     )
     .meta({ default: "/", examples: ["/api"] }),
   service: dnsLabel
     .optional()
     .describe(
-      "The backend, which must serve plain HTTP: a Service of the chart, or one of the `programs`. The default is " +
-        "the container named like the release.",
+      "A Service of the chart, or one of the `programs`. It gets plain HTTP, with the client's address in " +
+        "`X-Forwarded-For`. The default is the release's name.",
     )
     .meta({ examples: ["wiki"] }),
   port: port.describe("Port of the backend Service or container.").meta({ examples: [80] }),
@@ -120,8 +119,8 @@ const page = z.strictObject({
 export const pageField = oneOrList(page)
   .optional()
   .describe(
-    "An ingress route, or a list of routes, that gives a web app of the release a host name and HTTPS. It requires " +
-      "a `web` section.",
+    "An ingress route, or a list, that gives a web app a host name and HTTPS. It requires a `web` section. Putting " +
+      "another name first reissues certificates.",
   );
 
 /** The routes of a release with their defaults, in the order in which they are written. */

@@ -61,7 +61,10 @@ export function ownIngressesOf(site: Site): OwnIngresses {
   };
 }
 
-/** Without those that only answer ACME challenges, which have to be public. */
+/**
+ * Without those that only answer ACME challenges, which have to be public. cert-manager's
+ * `edit-in-place` adds its path to an Ingress with others, which stays private, so HTTP-01 fails.
+ */
 export function foreignIngresses(all: readonly Ingress[], own: OwnIngresses): ForeignIngress[] {
   return all.flatMap((ingress) => {
     const { name, namespace = "", annotations = {} } = ingress.metadata;

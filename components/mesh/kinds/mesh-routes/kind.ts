@@ -131,7 +131,7 @@ const podInterfaces = ["cni0", "flannel.1"];
 
 /**
  * What the facts of `read_shut_out` mean, and how to allow the mesh's traffic; empty if it is
- * allowed.
+ * allowed. The probe asks nft, so it misses a firewall in iptables-legacy.
  */
 function firewallFaults(host: string, { facts }: Pick<Answer, "facts">): string[] {
   const carriers = words(facts["shut_out"]);
