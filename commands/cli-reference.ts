@@ -18,8 +18,8 @@ export const environmentVariables = {
     "The consent to [take hosts from another stack](../concepts/state.md#a-host-belongs-to-one-stack), as the refusal prints it.",
   CROFT_OVERLAY: "Path of a YAML file that is merged over the [inventory](inventory.md).",
   CROFT_MAAS_KEY: "API key of [MaaS](../guides/maas.md), in place of the secret `maasKey`.",
-  CROFT_IPMI_PASSWORD: "In place of the secret `ipmiPassword`.",
-  CROFT_DIGITAL_LOGGERS_PASSWORD: "In place of the secret `digitalLoggersPassword`.",
+  CROFT_IPMI_PASSWORD: "In place of the secret `ipmiPassword`, to keep it out of the state.",
+  CROFT_DIGITAL_LOGGERS_PASSWORD: "Likewise for `digitalLoggersPassword`.",
   CROFT_TRACE:
     "Path of a file in which Croft records its SSH round trips, for [benchmarks](../developers/benchmarks.md).",
   CROFT_CACHE:

@@ -22,7 +22,7 @@ import { completeProject, hasInventory, writeSite } from "./write";
 const attributes = `  ${roles.join(", ")}
                        its roles. If no machine has one, roles are proposed by their memory and disks
   ${architectures.join(", ")}         its architecture, if it is not inspected; amd64 by default. arm64 is experimental
-  /dev/disk/by-id/...  a disk for storage; everything on it will be erased`;
+  /dev/disk/by-id/...  a disk for storage; everything on it will be erased. By default, all its empty disks`;
 
 const usage = `${command("init", `NAME [${form}]... [--ceph yes|no] [--virtual-ip ADDRESS] [--backups DESTINATION] [--alerts RECEIVER] [--domain DOMAIN --dns-provider PROVIDER] [--yes] [--typescript]`)}
 ${command("init", "NAME [--yes] [--typescript]")}

@@ -15,9 +15,9 @@ const usage = `${command("patch", "[HOST...] [--stack STACK] [--security] [--wai
 
 Shows the distribution's updates for each host, which hosts must reboot, and what is unavailable meanwhile. After you confirm,
 it drains, updates and reboots one host after another, and stops at the first that does not come back. Run it again to
-continue from there.
+continue from there. The exit status is also 1 if a package list is unreadable, or a host is skipped to protect a quorum.
 
-  --security   install security updates only
+  --security   install security updates only, which never include the kernel of Raspberry Pi OS
   --wait       timeout for a host to come back, and then for the site to be healthy; ${WAIT_MINUTES} minutes by default
   --yes        do not ask; for scripts`;
 

@@ -116,7 +116,8 @@ function renderRemarks(survey: Survey, security: boolean): string[] {
   const { host, stale, staying, unfinished } = survey;
   return [
     stale !== undefined && `updates may be missing, since a package list is old: ${stale}`,
-    staying.length > 0 && `held or kept back, and not updated: ${staying.join(" ")}`,
+    staying.length > 0 &&
+      `held or kept back, and not updated: ${staying.join(" ")}; \`apt full-upgrade\` there installs those that need another package removed`,
     !unfinished && !isDue(survey) && (security ? "no security updates" : "no updates"),
   ].flatMap((text) => (text ? [`${host.name}: ${text}`] : []));
 }

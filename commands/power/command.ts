@@ -18,16 +18,15 @@ import { acts, power, type PowerArgs } from "./power";
 
 const usage = `${command("power", "off|on|status|cycle [HOST...] [--stack STACK] [--yes]")}
 
-Switches the named hosts, or all hosts of the site, off and on in the right order. It shows its steps and asks before it
-changes anything. Before it shuts down named hosts, it checks whether etcd and Ceph can spare them, and shows the reason
-if they cannot. A run that was interrupted can be repeated.
+Switches the named hosts, or all hosts of the site, off and on in the right order. It shows its steps and asks first,
+and warns if etcd or Ceph cannot spare a named host. An interrupted run can be repeated.
 
   status   show which hosts are on
   off      shut the hosts down, and then cut their power
   on       switch the hosts on, and wait until they and the site's web apps answer
   cycle    cut the power of hosts that hang, without a shutdown, and switch it on again
 
-  --yes    do not ask, even if the check has found a risk; for scripts`;
+  --yes    do not ask, even after a warning; for scripts`;
 
 /** @throws UsageError */
 export function parsePower(line: readonly string[]): PowerArgs {

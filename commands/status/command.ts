@@ -22,10 +22,15 @@ const CLEAR_SCREEN = "\x1b[H\x1b[2J";
 const usage = `${command("status", "[--stack STACK] [--json] [--watch]")}
 
 Lists the problems that need your attention with their remedies, and then the state of each host and layer.
-It changes nothing. The exit status is 0 if nothing needs you, and otherwise 1.
+It changes nothing, and checks neither your router and DNS nor the files in the backups. The exit status is 1 after a
+problem (!!), but not after a note (--) or an unknown state (?).
 
-  --json    one line of JSON; for scripts
-  --watch   repeat every ${WATCH_SECONDS} seconds, until Ctrl-C`;
+  --json    one line with site, time, exposure, and
+              attention, notes   lists of subject, problem, advice and perhaps log
+              hosts              a list of name, state (up, unreachable, offline, stopped), and where known upSince,
+                                 load, memory, disks, celsius, updates, restart and clock
+              layers             by name: state (ok, attention, unknown, absent) and summary
+  --watch   repeat every ${WATCH_SECONDS} seconds, until Ctrl-C. With --json, a failed round has only error`;
 
 export interface StatusArgs {
   readonly stack: string;

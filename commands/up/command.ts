@@ -75,11 +75,7 @@ export const previewCommand: Command<UpArgs> = {
   usage: `${command("preview", "[RELEASE...] [--stack STACK] [--full] [-- PULUMI_OPTION...]")}
 
 Runs \`pulumi preview\`, and prints by release and host what would change, restart or be deleted. Drift is shown line by
-line. It changes no host.
-
-${releasesUsage}
-
-${preparation}
+line. It changes no host. It treats RELEASE, and prepares this workstation, as \`up\` does.
 
 ${fullUsage}`,
   parse: (line) => parse(line, {}),

@@ -64,7 +64,8 @@ export const optionFields = {
     .optional()
     .describe(
       "More flags of the API server, without their dashes. They are rolled out " +
-        "one node at a time, and undone if the first server does not start with them.",
+        "one node at a time, and undone only if the first server does not start with them. A file that they name must be " +
+        "in `/etc/kubernetes/pki` or `/etc/ssl/certs` of every control plane.",
     )
     .meta({ examples: [{ "oidc-issuer-url": "https://id.example.org", "oidc-client-id": "k8s" }] }),
   kubeletConfig: z
@@ -72,7 +73,7 @@ export const optionFields = {
     .superRefine(eachEntry(fieldReason))
     .optional()
     .describe(
-      "Fields of the KubeletConfiguration of all nodes. They are rolled out like `apiServerArgs`. `seccompDefault` is `true` unless it is written here.",
+      "Fields of every node's KubeletConfiguration, rolled out like `apiServerArgs`. `seccompDefault` is `true` by default. A `maxPods` below a node's present count stops pods.",
     )
     .meta({ examples: [{ maxPods: 200 }] }),
 };

@@ -65,8 +65,8 @@ const schema = z
     address: virtualIp
       .optional()
       .describe(
-        "Virtual IP for the Kubernetes API: an unused address on the local network. One of the load balancers holds " +
-          "it if there are at least two, otherwise one of the control planes, and it fails over when that host is down. " +
+        "Virtual IP for the Kubernetes API: an unused address on the local network. It fails over between the load " +
+          "balancers if there are two or more, and otherwise between the control planes. " +
           "On a load balancer or worker, it also serves the web apps.",
       )
       .meta({ examples: ["192.168.1.5"] }),
@@ -83,7 +83,7 @@ const schema = z
       .boolean()
       .default(false)
       .describe(
-        "Whether to install metrics-server, which provides CPU and memory usage to `kubectl top` and autoscalers.",
+        "Whether to install metrics-server, for `kubectl top` and autoscalers. Remove one of your own first.",
       )
       .meta({ examples: [true] }),
     networkPolicies: z
@@ -113,7 +113,7 @@ const schema = z
     corefile: corefile
       .optional()
       .describe(
-        "A complete CoreDNS Corefile that replaces kubeadm's. CoreDNS's `reload` plugin applies it within two minutes.",
+        "A complete CoreDNS Corefile that replaces kubeadm's within two minutes. Begin with the ConfigMap `coredns`.",
       ),
   })
   .describe(

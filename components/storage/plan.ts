@@ -111,7 +111,10 @@ const singleCopy = {
 
 /**
  * Shortens the time for which a lost host blocks files. The timeouts that evict a client which is
- * merely slow (`session_timeout`, `session_autoclose`) keep their defaults.
+ * merely slow (`session_timeout`, `session_autoclose`) keep their defaults, so a file that the
+ * lost host was writing can block for 60 seconds. These values tolerate a latency of 100 ms each
+ * way, while 400 ms nearly stops writes. Standby-replay is off: it would save only a second, and
+ * needs the memory of an active metadata server.
  */
 const failover = {
   // By default, daemons and clients stay with a dead monitor for 30 to 40 seconds. Changing

@@ -62,16 +62,11 @@ const diskSize = text((value) => {
 const virtualDisk = z
   .strictObject({
     size: diskSize
-      .describe(
-        "Size, as a whole number of Gi or Ti. It can grow but not shrink. The disk is thin-provisioned: only written " +
-          "data takes space.",
-      )
+      .describe("Size in whole Gi or Ti. It can grow but not shrink. Only written data take space.")
       .meta({ examples: ["100Gi"] }),
     host: z
       .string()
-      .describe(
-        "The host that mounts the disk; it may have any role. Change it to move the disk and its data to another host.",
-      )
+      .describe("The host that mounts the disk, of any role. Change it to move the disk.")
       .meta({ examples: ["nas"] }),
     mountPoint: mountPoint
       .describe(
@@ -98,8 +93,8 @@ const schema = z
       })
       .optional()
       .describe(
-        "Only with two storage hosts: the host of the third Ceph monitor, or `false` for a single monitor. By " +
-          "default, Croft chooses one ([guide](../guides/ceph.md#two-storage-hosts)).",
+        "With [two storage hosts](../guides/ceph.md#two-storage-hosts): the host of the third monitor, or `false` for a " +
+          "single one. By default, a control plane or else a worker.",
       )
       .meta({ examples: ["edge"] }),
     filesystem: z
@@ -109,8 +104,7 @@ const schema = z
           .describe("Name of the CephFS. Must begin with a letter."),
         mountPoint: mountPoint
           .describe(
-            "Mount point on every cluster node. Path segments may contain letters, digits and . _ - only. It must not be " +
-              "in a system folder or hide the SSH login keys (`/home/USER/.ssh`).",
+            "Mount point on every node, outside system folders and without hiding a user's `.ssh`.",
           )
           .meta({ examples: ["/srv/home"] }),
         directories: z
@@ -155,8 +149,8 @@ const schema = z
           .array(dnsLabel)
           .overwrite(sorted)
           .describe(
-            "Names of the S3 users. Each gets an access key and a secret key, which are in the stack outputs, and sees " +
-              "only its own buckets. Removing a user revokes its keys but does not delete its buckets.",
+            "Names of the S3 users. Each sees only its own buckets. Removing one revokes its keys, and keeps its buckets " +
+              "for its return.",
           )
           .meta({ examples: [["photos", "backups"]] }),
       })
@@ -169,7 +163,7 @@ const schema = z
       .record(z.string(), virtualDisk)
       .optional()
       .describe(
-        "Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](../guides/s3-and-virtual-disks.md#virtual-disks)). " +
+        "[Virtual disks](../guides/s3-and-virtual-disks.md#virtual-disks) (RBD) by name, each mounted on one host at a time. " +
           "Removing an entry does not delete its data, unless `erase` lists its name or the site's name.",
       )
       .meta({ examples: [{ vault: { size: "100Gi", host: "nas", mountPoint: "/srv/vault" } }] }),

@@ -34,7 +34,7 @@ export const power = z
     kind: oneOf(["shelly", "tasmota", "json", "digital-loggers", "ipmi", "wake-on-lan"])
       .describe(
         "Type of device. `shelly` (generation 2 or later) and `tasmota`: a smart plug, which also meters power. " +
-          "`json`: any other meter that reports power as JSON at the path in `page`; it cannot switch the host. " +
+          "`json`: another meter, such as a first-generation Shelly; it cannot switch the host. " +
           "`digital-loggers`: an outlet of a Digital Loggers power switch. `ipmi`: the machine's BMC. `wake-on-lan`: " +
           "the host can only be powered on.",
       )
@@ -47,9 +47,7 @@ export const power = z
       .meta({ examples: ["192.168.1.61"] }),
     page: page
       .optional()
-      .describe(
-        "Only with `kind: json`: the URL path of the reading, that is, what follows `http://ADDRESS/`.",
-      )
+      .describe("Only with `kind: json`: what follows `http://ADDRESS/` in the reading's URL.")
       .meta({ examples: ["meter/0"] }),
     watts: watts
       .optional()
@@ -72,12 +70,11 @@ export const power = z
       .meta({ examples: ["8c:ec:4b:00:1a:2f"] }),
     user: user
       .optional()
-      .describe("Only with `kind: digital-loggers` or `ipmi`: the login user.")
+      .describe(
+        "Only with `kind: digital-loggers` or `ipmi`: the login, on a BMC at least an operator.",
+      )
       .meta({ examples: ["admin"] }),
   })
-  .describe(
-    "The device that powers the machine on and off ([guide](../guides/power.md)) and meters its power for " +
-      "[monitoring](../guides/monitoring.md#metrics-of-applications).",
-  );
+  .describe("The device that [switches the machine](../guides/power.md), or meters its power.");
 
 export type PowerConfig = z.infer<typeof power>;

@@ -55,7 +55,8 @@ export function mountsByHand({ host, facts }: Seen, { nfs, backups }: Site): Haz
     .map((place) => ({
       subject: host.name,
       problem: `the disk at ${place} is not in /etc/fstab: after the next boot its files are missing, and new ones fill the disk below`,
-      advice: "give it a line there, with the UUID that `lsblk -f` shows",
+      advice:
+        "give it a line there, with the UUID that `lsblk -f` shows, and with noauto if a script of yours mounts it",
     }));
 }
 

@@ -33,7 +33,7 @@ const schema = z
       .meta({ examples: [["opti1"]] }),
   })
   .describe(
-    "Canonical's MaaS, which installs Ubuntu on the hosts that are enlisted in it ([guide](../guides/maas.md)).",
+    "Canonical's MaaS, which [installs Ubuntu](../guides/maas.md) on the hosts that are enlisted in it.",
   );
 
 export const maasSection = section("maas", schema.optional());

@@ -33,7 +33,7 @@ export function renderMetricsServer(image: string) {
         group,
         version: "v1beta1",
         service: { ...metadata, port: 443 },
-        // It signs a certificate for itself at each start.
+        // It signs a certificate for itself at each start. Upstream's manifests do the same.
         insecureSkipTLSVerify: true,
         groupPriorityMinimum: 100,
         versionPriority: 100,
@@ -86,7 +86,8 @@ function deployment(image: string) {
       "--cert-dir=",
       "--metric-resolution=15s",
       // That is the mesh address, and the mesh authenticates the host. A kubelet signs its own
-      // certificate.
+      // certificate: a signed one (`serverTLSBootstrap`) would need a controller that approves its
+      // yearly renewal.
       "--kubelet-preferred-address-types=InternalIP",
       "--kubelet-insecure-tls",
     ],

@@ -82,7 +82,7 @@ const mail = z
       .string()
       .optional()
       .describe(
-        `The login, if the server needs one. Its password is the stack secret \`${receiverSettings.mail}\`.`,
+        `The login, if the server needs one. Its password, at most providers an app password, is the stack secret \`${receiverSettings.mail}\`.`,
       )
       .meta({ examples: ["home@example.org"] }),
   })
@@ -108,9 +108,8 @@ export const alertsSchema = z
     webhook: url(exampleWebhook)
       .optional()
       .describe(
-        "Webhook URL to which Alertmanager posts each alert as JSON. A topic of ntfy gets a short text instead, if its URL has " +
-          "`?template=alertmanager`. Discord, Pushover and Slack do not accept this format. With `secret`, the URL is " +
-          `the stack secret \`${receiverSettings.webhook}\`.`,
+        "URL that accepts Alertmanager's JSON, or a topic of ntfy with `?template=alertmanager`. With `secret`, it is " +
+          `the stack secret \`${receiverSettings.webhook}\`, which may have a login.`,
       )
       .meta({ examples: [exampleWebhook] }),
     mail: mail.optional(),

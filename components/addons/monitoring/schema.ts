@@ -27,11 +27,11 @@ const logs = z
     )
       .default("5Gi")
       .describe(
-        "Disk space above which the oldest days are deleted early. The last two days are always kept.",
+        "Disk space above which the oldest days are deleted early. The last two days are always kept. With under 1 GiB free, no logs are accepted.",
       ),
   })
   .describe(
-    "Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs](../guides/monitoring.md#logs)).",
+    "Collects [the logs](../guides/monitoring.md#logs) of all hosts and containers in VictoriaLogs.",
   );
 
 const schema = z
@@ -46,21 +46,17 @@ const schema = z
       .array(dnsLabel)
       .optional()
       .describe(
-        "Releases that may connect to Prometheus and Alertmanager, such as a dashboard. They can read all metrics, and silence alerts.",
+        "Releases that may read all metrics and silence alerts, such as a dashboard. With any, so may pods without a network policy.",
       )
       .meta({ examples: [["grafana"]] }),
     grafana: z
       .boolean()
       .default(false)
       .describe(
-        "Whether to install Grafana, from Grafana's package repository on the internet. It requires a password: " +
-          "`npx croft secret set grafanaPassword`.",
+        "Whether to install Grafana from its own apt repository. It listens on port 3000, also in the home network.",
       ),
   })
-  .describe(
-    "Monitoring of the entire site by Prometheus and Alertmanager, which run on the host with the role " +
-      "`monitoring`.",
-  );
+  .describe("Prometheus and Alertmanager, on the host with the role `monitoring`.");
 
 export const monitoringSection = section(
   "monitoring",

@@ -66,7 +66,9 @@ const schema = z
       .meta({ examples: ["pi1"] }),
     driver: matching(/^[a-z][\w-]*$/, "the name of a NUT driver", defaultDriver)
       .optional()
-      .describe(`With \`host\`: NUT's driver for the UPS. The default is \`${defaultDriver}\`.`)
+      .describe(
+        `With \`host\`: [NUT's driver](https://networkupstools.org/stable-hcl.html) for the UPS. The default is \`${defaultDriver}\`.`,
+      )
       .meta({ examples: ["nutdrv_qx"] }),
     port: matching(/^[\w/.:@+-]+$/, "a device", "/dev/ttyUSB0")
       .optional()

@@ -50,8 +50,10 @@ const paths = {
 const forNut = { owner: "root:nut", mode: "0640" };
 
 /**
- * Shuts the site down in a long power outage, without the workstation. docs/guides/ups.md describes
- * the steps.
+ * Shuts the site down in a long power outage, without the workstation. shutdown.sh has each host's
+ * steps. Once begun, they run to their end even if mains power returns, and the UPS then cycles its
+ * output to start the hosts. A contact-closure model ignores that command on mains power. No smart
+ * plug is switched, and a `stopped` host starts with the others until the next run stops it.
  *
  * Creates, on each host that the UPS powers: the scripts; upsmon's configuration and service; the
  * socket that shows whether it still writes. On Ceph's administrators, the service that removes the

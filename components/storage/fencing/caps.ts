@@ -33,7 +33,8 @@ export function isBlocked(live: Caps | undefined, address: string): boolean {
 
 /**
  * What the control planes need to fence a node. Listing the sessions of a metadata server takes all
- * rights on it.
+ * rights on it. Whoever may change a client's capabilities can grant any, so this key is as
+ * powerful as the administrator's.
  */
 export function fencingCaps(filesystem: string): Caps {
   const onClient = (command: string) =>

@@ -1,6 +1,8 @@
 /**
  * The options of ceph-fuse that Croft turns off, so that a host reads what was written last.
- * docs/guides/ceph.md says what they guarantee, and docs/developers/benchmarks.md what they cost.
+ * test/lab/support/cephfs/matrix.ts has what they guarantee, and docs/developers/benchmarks.md what
+ * they cost. `fuse_disable_pagecache` is no alternative: shared `mmap` then fails, and SQLite's WAL
+ * mode with it.
  */
 
 /**

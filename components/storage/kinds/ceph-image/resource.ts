@@ -17,7 +17,8 @@ export interface CephImageInputs {
 
 /**
  * The container image of Ceph's daemons, pulled in advance on all hosts at once, so that no monitor
- * or manager waits for half a gigabyte. Delete keeps it while containers use it, and keeps the
+ * or manager waits for half a gigabyte. It gets its tag here, since a daemon that starts without
+ * that pulls whatever the registry has. Delete keeps it while containers use it, and keeps the
  * user, who may still own files.
  */
 export class CephImage extends kindResource<CephImageInputs, "user">(

@@ -1,4 +1,20 @@
-/** Every way to write a file, against every way to read it. docs/guides/ceph.md has the results. */
+/**
+ * Every way to write a file, against every way to read it. A process that opens a file sees all
+ * that another host wrote before closing it, processes on one host see each other's writes at once,
+ * and locks work between hosts. What a file that stays open reads depends on the reader's driver,
+ * and taking a lock does not refresh it:
+ *
+ *     the other host                  ceph-fuse 16   ceph-fuse 18   kernel
+ *                                     (Debian 12)    (Debian 13)    (Debian 12)
+ *     overwrites or truncates         stale          correct        correct
+ *     overwrites, restores the mtime  stale          stale          correct
+ *     empties and rewrites            stale          correct        the first read is empty
+ *     appends                         correct        correct        correct
+ *
+ * A file that stays mapped on several hosts is not coherent with any driver. With the kernel's, a
+ * writer that uses `mmap` must call `msync` if another host has the file open. Hosts that append at
+ * the same time can overwrite each other's lines, unless they lock before they open the file.
+ */
 import { randomUUID } from "node:crypto";
 import { expect, onTestFinished, test } from "vitest";
 import type { LabSite } from "../site";
