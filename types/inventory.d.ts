@@ -46,7 +46,7 @@ export interface Inventory {
        */
       user?: string;
       /**
-       * The network that the host is exposed to. `internet`: a firewall blocks all traffic from outside the mesh except SSH, the mesh's own ports and, on a load balancer, the exposed releases. `home`: the network is trusted, so there is no firewall. Required if `address` is a public IPv4 address and `behind` is not set.
+       * The network that the host is exposed to, which selects its [firewall](../concepts/security.md#the-defaults). Required if `address` is a public IPv4 address and `behind` is not set.
        */
       facing?: "home" | "internet";
       /**
@@ -98,7 +98,7 @@ export interface Inventory {
        */
       jump?: string;
       /**
-       * A name of your choice for the NAT router that the host is behind. Hosts behind the same router connect to each other at `address`. Beyond those, the host can connect only to hosts that are not behind NAT, and one of these relays its traffic to the rest. Required on hosts at home if another host faces the internet and a roaming peer uses WireGuard.
+       * Your name for the NAT router that the host is behind. Hosts behind the same router connect at `address`. Between different routers, WireGuard relays through the `endpointHost`, or else the first running host by name without `behind`.
        */
       behind?: string;
       /**
@@ -110,11 +110,11 @@ export interface Inventory {
        */
       disks?: string[];
       /**
-       * The device that powers the machine on and off ([guide](../guides/power.md)) and meters its power for [monitoring](../guides/monitoring.md#metrics-of-applications).
+       * The device that [switches the machine](../guides/power.md), or meters its power.
        */
       power?: {
         /**
-         * Type of device. `shelly` (generation 2 or later) and `tasmota`: a smart plug, which also meters power. `json`: any other meter that reports power as JSON at the path in `page`; it cannot switch the host. `digital-loggers`: an outlet of a Digital Loggers power switch. `ipmi`: the machine's BMC. `wake-on-lan`: the host can only be powered on.
+         * Type of device. `shelly` (generation 2 or later) and `tasmota`: a smart plug, which also meters power. `json`: another meter, such as a first-generation Shelly; it cannot switch the host. `digital-loggers`: an outlet of a Digital Loggers power switch. `ipmi`: the machine's BMC. `wake-on-lan`: the host can only be powered on.
          */
         kind?: "shelly" | "tasmota" | "json" | "digital-loggers" | "ipmi" | "wake-on-lan";
         /**
@@ -122,7 +122,7 @@ export interface Inventory {
          */
         address?: string;
         /**
-         * Only with `kind: json`: the URL path of the reading, that is, what follows `http://ADDRESS/`.
+         * Only with `kind: json`: what follows `http://ADDRESS/` in the reading's URL.
          */
         page?: string;
         /**
@@ -138,7 +138,7 @@ export interface Inventory {
          */
         mac?: string;
         /**
-         * Only with `kind: digital-loggers` or `ipmi`: the login user.
+         * Only with `kind: digital-loggers` or `ipmi`: the login, on a BMC at least an operator.
          */
         user?: string;
       };
@@ -159,7 +159,7 @@ export interface Inventory {
        */
       user?: string;
       /**
-       * The network that the host is exposed to. `internet`: a firewall blocks all traffic from outside the mesh except SSH, the mesh's own ports and, on a load balancer, the exposed releases. `home`: the network is trusted, so there is no firewall. Required if `address` is a public IPv4 address and `behind` is not set.
+       * The network that the host is exposed to, which selects its [firewall](../concepts/security.md#the-defaults). Required if `address` is a public IPv4 address and `behind` is not set.
        */
       facing?: "home" | "internet";
       /**
@@ -191,7 +191,7 @@ export interface Inventory {
        */
       mesh?: string;
       /**
-       * Name of the NAT router, only for a peer that never leaves that router's network. It then reaches the hosts there at their `address`. Any other peer connects to the hosts that are not behind NAT, and one of these relays its traffic to the rest.
+       * Name of the NAT router, only for a peer that never leaves its network. It then reaches the hosts there without a relay, and gets no DNS servers from the mesh.
        */
       behind?: string;
     };
@@ -213,7 +213,7 @@ export interface Inventory {
        */
       address?: string;
       /**
-       * Port on which the machine exposes Prometheus metrics, such as 9100 for node exporter.
+       * Port on which the machine exposes Prometheus metrics, such as 9100 for node exporter. Alerts then treat it like a host.
        */
       exporter?: number;
     };
@@ -223,7 +223,7 @@ export interface Inventory {
    */
   firewall?: boolean;
   /**
-   * Canonical's MaaS, which installs Ubuntu on the hosts that are enlisted in it ([guide](../guides/maas.md)).
+   * Canonical's MaaS, which [installs Ubuntu](../guides/maas.md) on the hosts that are enlisted in it.
    */
   maas?: {
     /**
@@ -250,7 +250,7 @@ export interface Inventory {
    */
   mesh?: {
     /**
-     * The VPN that the mesh uses. `both` runs tinc and WireGuard side by side with the same addresses, for migrating from one to the other. The old one can be removed once the new one connects every pair of hosts.
+     * The mesh's VPN. `both` is for migrating from one to the other, which cannot end while a host is `offline`.
      */
     kind?: "wireguard" | "tinc" | "both";
     /**
@@ -282,7 +282,7 @@ export interface Inventory {
      */
     endpointHost?: string;
     /**
-     * Keeps the IPv4 address of `endpoint` current, with inadyn on the `endpointHost`. The account's password or token is the stack secret `dynamicDnsPassword`.
+     * Updates the IPv4 address of `endpoint` within five minutes, with inadyn on the `endpointHost`. The password or token is the stack secret `dynamicDnsPassword`.
      */
     dynamicDns?: {
       /**
@@ -294,13 +294,13 @@ export interface Inventory {
        */
       username?: string;
       /**
-       * URL that answers with the client's public address. The default is inadyn's choice for the provider.
+       * URL that answers with the client's public address. The default is inadyn's choice, which falls back to api.ipify.org.
        */
       checkIp?: string;
     };
   };
   /**
-   * DNS servers for the home network and the pods. They resolve the names of hosts, neighbours, web apps, and releases that have an `address`. `dns: {}` is enough to enable them.
+   * DNS servers for the home network and the pods. They resolve the names of hosts, neighbours, web apps, and releases that have an `address`. All but web apps are under `domain`, or else `SITE.internal`. `{}` enables them.
    */
   dns?: {
     /**
@@ -310,7 +310,7 @@ export interface Inventory {
      */
     hosts?: string[];
     /**
-     * Addresses of the upstream DNS servers, which resolve all other names. The default is the router, that is, each host's default gateway.
+     * Addresses of the DNS servers for all other names. The default is the host's default gateway when `croft-dns.service` starts.
      *
      * @minItems 1
      */
@@ -337,7 +337,7 @@ export interface Inventory {
      */
     serviceNetwork?: string;
     /**
-     * Virtual IP for the Kubernetes API: an unused address on the local network. One of the load balancers holds it if there are at least two, otherwise one of the control planes, and it fails over when that host is down. On a load balancer or worker, it also serves the web apps.
+     * Virtual IP for the Kubernetes API: an unused address on the local network. It fails over between the load balancers if there are two or more, and otherwise between the control planes. On a load balancer or worker, it also serves the web apps.
      */
     address?: string;
     /**
@@ -347,7 +347,7 @@ export interface Inventory {
      */
     serviceAddresses?: string[];
     /**
-     * Whether to install metrics-server, which provides CPU and memory usage to `kubectl top` and autoscalers.
+     * Whether to install metrics-server, for `kubectl top` and autoscalers. Remove one of your own first.
      */
     metricsServer?: boolean;
     /**
@@ -367,19 +367,19 @@ export interface Inventory {
      */
     hardened?: boolean;
     /**
-     * More flags of the API server, without their dashes. They are rolled out one node at a time, and undone if the first server does not start with them.
+     * More flags of the API server, without their dashes. They are rolled out one node at a time, and undone only if the first server does not start with them. A file that they name must be in `/etc/kubernetes/pki` or `/etc/ssl/certs` of every control plane.
      */
     apiServerArgs?: {
       [k: string]: string | number | boolean;
     };
     /**
-     * Fields of the KubeletConfiguration of all nodes. They are rolled out like `apiServerArgs`. `seccompDefault` is `true` unless it is written here.
+     * Fields of every node's KubeletConfiguration, rolled out like `apiServerArgs`. `seccompDefault` is `true` by default. A `maxPods` below a node's present count stops pods.
      */
     kubeletConfig?: {
       [k: string]: unknown;
     };
     /**
-     * A complete CoreDNS Corefile that replaces kubeadm's. CoreDNS's `reload` plugin applies it within two minutes.
+     * A complete CoreDNS Corefile that replaces kubeadm's within two minutes. Begin with the ConfigMap `coredns`.
      */
     corefile?: string;
   };
@@ -396,7 +396,7 @@ export interface Inventory {
      */
     replicas?: number;
     /**
-     * Only with two storage hosts: the host of the third Ceph monitor, or `false` for a single monitor. By default, Croft chooses one ([guide](../guides/ceph.md#two-storage-hosts)).
+     * With [two storage hosts](../guides/ceph.md#two-storage-hosts): the host of the third monitor, or `false` for a single one. By default, a control plane or else a worker.
      */
     tiebreaker?: string | false;
     /**
@@ -408,7 +408,7 @@ export interface Inventory {
        */
       name?: string;
       /**
-       * Mount point on every cluster node. Path segments may contain letters, digits and . _ - only. It must not be in a system folder or hide the SSH login keys (`/home/USER/.ssh`).
+       * Mount point on every node, outside system folders and without hiding a user's `.ssh`.
        */
       mountPoint?: string;
       /**
@@ -444,12 +444,12 @@ export interface Inventory {
      */
     objects?: {
       /**
-       * Names of the S3 users. Each gets an access key and a secret key, which are in the stack outputs, and sees only its own buckets. Removing a user revokes its keys but does not delete its buckets.
+       * Names of the S3 users. Each sees only its own buckets. Removing one revokes its keys, and keeps its buckets for its return.
        */
       users?: string[];
     };
     /**
-     * Ceph block devices (RBD) by name, each mounted on one host at a time ([virtual disks](../guides/s3-and-virtual-disks.md#virtual-disks)). Removing an entry does not delete its data, unless `erase` lists its name or the site's name.
+     * [Virtual disks](../guides/s3-and-virtual-disks.md#virtual-disks) (RBD) by name, each mounted on one host at a time. Removing an entry does not delete its data, unless `erase` lists its name or the site's name.
      */
     virtualDisks?: {
       /**
@@ -457,11 +457,11 @@ export interface Inventory {
        */
       [k: string]: {
         /**
-         * Size, as a whole number of Gi or Ti. It can grow but not shrink. The disk is thin-provisioned: only written data takes space.
+         * Size in whole Gi or Ti. It can grow but not shrink. Only written data take space.
          */
         size?: string;
         /**
-         * The host that mounts the disk; it may have any role. Change it to move the disk and its data to another host.
+         * The host that mounts the disk, of any role. Change it to move the disk.
          */
         host?: string;
         /**
@@ -497,7 +497,7 @@ export interface Inventory {
    */
   volumes?: {
     /**
-     * Name of the StorageClass, which is the cluster's default.
+     * Name of the default StorageClass. It serves `ReadWriteMany`, but has no snapshots or block volumes.
      */
     class?: string;
     /**
@@ -532,16 +532,16 @@ export interface Inventory {
     };
   };
   /**
-   * Where the images of containers with `build` are [built](../guides/builds.md). They do not need this section.
+   * Where images are [built](../guides/builds.md).
    */
   builds?: {
     /**
-     * The workers that build images and keep them in a registry, at most one for each architecture. For any other architecture, it is the first worker by name.
+     * The workers that build and keep images, one for each architecture. The default is the first by name.
      */
     hosts?: string[];
   };
   /**
-   * HTTPS reverse proxy (Traefik) for the releases that have a `page`, and for web apps outside the cluster. It uses ports 80 and 443 on the load balancers and on every worker.
+   * HTTPS reverse proxy (Traefik) for the releases that have a `page`, and for web apps outside the cluster. It uses ports 80 and 443 on the load balancers and on every untainted worker. A request may take 12 hours.
    */
   web?: {
     /**
@@ -549,7 +549,7 @@ export interface Inventory {
      */
     domain?: string;
     /**
-     * Issuer of the TLS certificates. `own`: the site's own CA, whose root certificate is the stack output `webAuthority`. `letsencrypt`: Let's Encrypt, which must be able to reach each host name on port 80 from the internet (HTTP-01), unless `dnsProvider` is set.
+     * Issuer of the [TLS certificates](../guides/certificates.md): the site's own CA, or Let's Encrypt, which uses HTTP-01 unless `dnsProvider` is set.
      */
     certificates?: "own" | "letsencrypt";
     /**
@@ -563,7 +563,7 @@ export interface Inventory {
      */
     dnsResolvers?: string[];
     /**
-     * Email address of the ACME account. The default is `hostmaster@` followed by the domain. Let's Encrypt sends no expiry reminders to it.
+     * Email address of the ACME account, which need not exist. The default is `hostmaster@DOMAIN`.
      */
     email?: string;
     /**
@@ -580,7 +580,7 @@ export interface Inventory {
       authority?: string;
     };
     /**
-     * A static page at the `domain` itself, for the home network and the mesh only. It links to all web apps, and offers the root certificate of the site's own CA. It is on by default, unless the site has a `dnsProvider`.
+     * A private page at the `domain` itself, which lists all web apps and offers the site's root certificate. It is on by default, unless the site has a `dnsProvider`.
      */
     startPage?: boolean;
     /**
@@ -590,11 +590,11 @@ export interface Inventory {
       [k: string]: string;
     };
     /**
-     * Entries of `pages` that are reachable from the internet. The others are reachable only from the home network and the mesh.
+     * Entries of `pages` that are public. The others are private.
      */
     fromInternet?: string[];
     /**
-     * Who may visit the web apps of releases, unless a `page` has its own `from`. `home`: only the home network and the mesh. `internet`: everybody. It does not apply to `pages`.
+     * The default for `from` in each `page` of a release. It does not apply to `pages`.
      */
     from?: "home" | "internet";
     /**
@@ -620,7 +620,7 @@ export interface Inventory {
        */
       url?: string;
       /**
-       * Headers of the service's response that the application receives. Traefik removes them from the client's request.
+       * Headers of the service's response that the application receives. Traefik removes them from clients' requests, but only on routes with a `login`.
        */
       headers?: string[];
     };
@@ -640,7 +640,7 @@ export interface Inventory {
     };
   };
   /**
-   * Monitoring of the entire site by Prometheus and Alertmanager, which run on the host with the role `monitoring`.
+   * Prometheus and Alertmanager, on the host with the role `monitoring`.
    */
   monitoring?: {
     /**
@@ -652,7 +652,7 @@ export interface Inventory {
      */
     alerts?: {
       /**
-       * Webhook URL to which Alertmanager posts each alert as JSON. A topic of ntfy gets a short text instead, if its URL has `?template=alertmanager`. Discord, Pushover and Slack do not accept this format. With `secret`, the URL is the stack secret `alertWebhookUrl`.
+       * URL that accepts Alertmanager's JSON, or a topic of ntfy with `?template=alertmanager`. With `secret`, it is the stack secret `alertWebhookUrl`, which may have a login.
        */
       webhook?: string;
       /**
@@ -678,7 +678,7 @@ export interface Inventory {
          */
         tls?: boolean;
         /**
-         * The login, if the server needs one. Its password is the stack secret `alertMailPassword`.
+         * The login, if the server needs one. Its password, at most providers an app password, is the stack secret `alertMailPassword`.
          */
         username?: string;
       };
@@ -731,7 +731,7 @@ export interface Inventory {
       };
     };
     /**
-     * Collects the journals of all hosts and the logs of all containers in VictoriaLogs ([logs](../guides/monitoring.md#logs)).
+     * Collects [the logs](../guides/monitoring.md#logs) of all hosts and containers in VictoriaLogs.
      */
     logs?: {
       /**
@@ -739,25 +739,25 @@ export interface Inventory {
        */
       keep?: string;
       /**
-       * Disk space above which the oldest days are deleted early. The last two days are always kept.
+       * Disk space above which the oldest days are deleted early. The last two days are always kept. With under 1 GiB free, no logs are accepted.
        */
       size?: string;
     };
     /**
-     * Releases that may connect to Prometheus and Alertmanager, such as a dashboard. They can read all metrics, and silence alerts.
+     * Releases that may read all metrics and silence alerts, such as a dashboard. With any, so may pods without a network policy.
      */
     from?: string[];
     /**
-     * Whether to install Grafana, from Grafana's package repository on the internet. It requires a password: `npx croft secret set grafanaPassword`.
+     * Whether to install Grafana from its own apt repository. It listens on port 3000, also in the home network.
      */
     grafana?: boolean;
   };
   /**
-   * Nightly encrypted Borg backups of every host. They require a passphrase ([guide](../guides/backups.md)).
+   * Encrypted Borg [backups](../guides/backups.md) of every host, which start between 01:00 and 05:00, or at the next boot.
    */
   backups?: {
     /**
-     * Backup destination: a folder on a host (`nas:/srv/backups`), a folder on the shared filesystem (`/srv/home/backups`), or an external server (`ssh://u123@box.example.com/./home`). Path segments may contain letters, digits and . _ - only. Each host gets its own repository there. Required unless `repositories` is set.
+     * Backup destination: a folder on a host (`nas:/srv/backups`), a folder on the shared filesystem (`/srv/home/backups`), or an external server (`ssh://u123@box.example.com/./home`). Path segments may contain letters, digits and . _ - only. Required unless `repositories` is set.
      */
     to?: string;
     /**
@@ -765,7 +765,7 @@ export interface Inventory {
      */
     hostKey?: string;
     /**
-     * One repository for every host, by host name. Use it instead of `to` with a hosting provider that assigns repository URLs itself, such as BorgBase.
+     * A repository for every host, in place of `to`, at a provider that assigns their URLs, such as BorgBase.
      */
     repositories?: {
       [k: string]: {
@@ -780,13 +780,13 @@ export interface Inventory {
       };
     };
     /**
-     * Folders to back up on each host; `/` is the entire machine. They need not exist on every host. Files on the shared filesystem are backed up only once.
+     * Folders to back up on each host that has them. `/` includes all mounted disks and shares, but no temporary files, caches or container images, and is not bootable. Shared files are backed up only once.
      *
      * @minItems 1
      */
     folders?: string[];
     /**
-     * Files and folders inside `folders` that the backups of hosts leave out, as absolute paths without wildcards. The backups of releases are not affected.
+     * Paths inside `folders` that the backups of hosts leave out, without wildcards. Name shared files by their mount point. The backups of releases are not affected.
      */
     exclude?: string[];
     /**
@@ -794,23 +794,23 @@ export interface Inventory {
      */
     releases?: {
       /**
-       * Backup settings of one release. Write `{}` if no command has to run first.
+       * Backup settings of one release.
        */
       [k: string]: {
         /**
-         * Shell commands to run before the backup, by container name (one of the `programs`, or a container of the chart). What they write to a volume is included in the backup. If a command fails, the backup counts as failed.
+         * Shell commands to run before the backup, by container name, for up to an hour each. They must write into a volume. If one fails, the backup is made, but counts as failed.
          */
         before?: {
           [k: string]: string;
         };
         /**
-         * Shell commands that `npx croft drill` runs in its copy of the release, by container name. The drill fails if one of them does ([guide](../guides/application-upgrades.md#drills)).
+         * Shell commands that must succeed in a [drill](../guides/application-upgrades.md#drills), by container name, within an hour each.
          */
         check?: {
           [k: string]: string;
         };
         /**
-         * How volumes are copied, by a volume's name or its `path`: `paused` for a database, `stopped` to replace its pods for the copy, `live` for a [library](../guides/backups.md#large-volumes) that is copied while the release runs, and `none` for a cache. The default is `paused`, and `live` for [a `path`](../guides/backups.md#large-volumes) that several releases write.
+         * [How volumes are copied](../guides/backups.md#large-volumes), by name or `path`: `paused`, `stopped`, `live` or `none`. The default is `paused`, `live` for a `path` without a database that several releases write, and `none` for a system folder.
          */
         volumes?: {
           [k: string]: "paused" | "stopped" | "live" | "none";
@@ -818,7 +818,7 @@ export interface Inventory {
       };
     };
     /**
-     * An S3 bucket that gets a copy of the repositories every day. Only for a `to` in the site. Its keys are secrets of the stack ([guide](../guides/backup-copy.md)).
+     * An S3 bucket that gets a [daily copy](../guides/backup-copy.md) of the repositories. Only for a `to` in the site, on a filesystem with hard links.
      */
     copyTo?: {
       /**
@@ -835,7 +835,7 @@ export interface Inventory {
       region?: string;
     };
     /**
-     * Retention policy for backups.
+     * Retention. Releases also keep all backups of the last two days, and the state those of the last week.
      */
     keep?: {
       /**
@@ -895,7 +895,7 @@ export interface Inventory {
      */
     host?: string;
     /**
-     * With `host`: NUT's driver for the UPS. The default is `usbhid-ups`.
+     * With `host`: [NUT's driver](https://networkupstools.org/stable-hcl.html) for the UPS. The default is `usbhid-ups`.
      */
     driver?: string;
     /**
@@ -967,11 +967,11 @@ export interface Inventory {
  */
 export interface Release {
   /**
-   * Namespace to install the release into; it is created if it does not exist. The default is the release's name.
+   * Its namespace, which is created if necessary. The default is the release's name.
    */
   namespace?: string;
   /**
-   * Path of a chart directory, a .tgz or a folder of manifests, relative to the project, or the URL of a published chart, which also requires `version`. The URL is either an OCI reference (`oci://registry.example.org/charts/wiki`) or a repository's URL followed by the chart's name (`https://charts.example.org/wiki`). Croft passes `global.chartDigest` to a chart in the project, so its values.schema.json must allow `global` if it forbids unknown values.
+   * A chart directory, a .tgz or a folder of manifests, relative to the project, or a URL with a `version`: an OCI reference, or a repository followed by the chart's name (`https://charts.example.org/wiki`). A chart in the project must accept the value `global.chartDigest`.
    */
   chart?: string;
   /**
@@ -983,7 +983,7 @@ export interface Release {
    */
   image?: string;
   /**
-   * A folder with a Dockerfile, relative to the project, instead of an `image`. A worker [builds](../guides/builds.md) it whenever its content has changed. The mapping form has the folder as `context`, and accepts `dockerfile`, `args` and `target` as in Docker Compose. Its `pin` names an earlier build to run instead.
+   * A folder with a Dockerfile to [build](../guides/builds.md), relative to the project, instead of an `image`. A mapping has `context`, `dockerfile`, `args` and `target` as in Docker Compose, and `pin` to run an earlier build.
    */
   build?:
     | string
@@ -1001,17 +1001,17 @@ export interface Release {
    */
   entrypoint?: string[];
   /**
-   * Overrides the image's CMD, as in Docker Compose. These are the arguments of the entrypoint.
+   * Overrides the image's CMD: the arguments of the entrypoint.
    */
   command?: string[];
   /**
-   * Environment variables. `$(secret:NAME)` in a value is replaced by one of the `secrets`.
+   * Environment variables. They may contain `$(secret:NAME)`, and no other `$` is special.
    */
   environment?: {
     [k: string]: string | number | boolean;
   };
   /**
-   * Contents of small read-only files, by path in the container. They may contain `$(secret:NAME)`.
+   * Contents of read-only files by path, up to 200 KiB in all. They may contain `$(secret:NAME)`.
    */
   files?: {
     [k: string]: string;
@@ -1021,7 +1021,7 @@ export interface Release {
    */
   trustSiteCa?: boolean;
   /**
-   * Ports that other containers can reach under this container's name, in addition to the port of `page`. The readiness probe uses the port of `page`, or else the first TCP port.
+   * Ports at which other containers reach this one, besides that of `page`. With neither, all ports are reachable.
    */
   ports?: (number | string)[];
   /**
@@ -1042,7 +1042,7 @@ export interface Release {
     service?: string;
   };
   /**
-   * Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.
+   * [Volumes](../concepts/data.md#where-data-are) by mount path: a size, or a mapping. Containers share `{ size: 10Gi, name: html }`. `local` says whether it is on the disk of the container's `host`, and `disk` names [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder or file of the shared filesystem or the `host`. Both mappings accept `readOnly`.
    */
   volumes?: {
     [k: string]:
@@ -1061,7 +1061,7 @@ export interface Release {
    */
   memory?: string;
   /**
-   * Memory request: how much of its node's memory is set aside for the container. It cannot exceed `memory`.
+   * Memory that its node sets aside, twice during a rolling update. Pods that exceed their requests are evicted first.
    */
   memoryRequest?: string;
   /**
@@ -1091,7 +1091,7 @@ export interface Release {
    */
   devices?: string[];
   /**
-   * Linux capabilities of the container. A container with `devices` has all capabilities.
+   * Linux capabilities. A container with `devices` has all.
    */
   capabilities?: {
     /**
@@ -1114,7 +1114,7 @@ export interface Release {
     [k: string]: string;
   };
   /**
-   * Readiness probe, every ten seconds, instead of the check of a port: a command that runs in the container, or an HTTP request like `{ path: /health, port: 8080 }`. The container receives traffic only while it is ready. With `none`, it is ready as soon as it runs, and no run fails for the answer of its web app. A chart takes only `none`.
+   * Readiness probe, every 10 s with a timeout of 30 s: a command, or an HTTP request like `{ path: /health, port: 8080 }`. By default, the port of `page`, or else the first TCP port, must accept connections. Only a ready container gets traffic. `none`, which a chart takes too, also skips the check of its web app.
    */
   healthcheck?:
     | string[]
@@ -1130,19 +1130,19 @@ export interface Release {
       }
     | "none";
   /**
-   * Restarts the container when its `healthcheck` has failed for this long. It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.
+   * Restarts the container when its `healthcheck` has passed once, and then fails for this long. Allow more than any migration takes. By default, nothing restarts.
    */
   liveness?: number | string;
   /**
-   * Time allowed between SIGTERM and SIGKILL, that is, the pod's termination grace period. The default is `2m` with a writable volume, and `30s` without.
+   * Time between SIGTERM and SIGKILL. The default is `2m` with a writable volume, and `30s` without.
    */
   stopTimeout?: number | string;
   /**
-   * The worker to run on. By default, any worker. For a chart, the worker whose disk has its claims.
+   * The worker to run on, whatever its taints. By default, `volumes.defaultHost` if the release has a local volume, or else any. For a chart, the worker with its claims.
    */
   host?: string;
   /**
-   * Name of another container of the release, whose pod and `localhost` this one shares, or `host` for host networking.
+   * Another container, whose pod and `localhost` this one shares, or `host` for host networking, whose ports are not checked for conflicts.
    */
   network?: string;
   /**
@@ -1150,15 +1150,15 @@ export interface Release {
    */
   sidecar?: boolean;
   /**
-   * Name of another container of the release. This one becomes an init container of its pod, such as a database migration: it must run to completion each time before the other starts.
+   * Makes this an init container of the one named. It runs at every start of each replica, so it must be safe to repeat. Several run in name order.
    */
   runBefore?: string;
   /**
-   * Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a [scheduled job](../guides/applications.md#scheduled-jobs), which runs to completion at these times.
+   * Makes the container a [scheduled job](../guides/applications.md#scheduled-jobs): a cron schedule in UTC, `@hourly`, `@daily`, `@weekly`, `@monthly` or `@yearly`.
    */
   schedule?: string;
   /**
-   * Number of replicas; 0 stops the container. All replicas share the same volumes.
+   * Number of replicas, which share their volumes. 0 stops the container, or pauses a job.
    */
   replicas?: number;
   /**
@@ -1174,7 +1174,7 @@ export interface Release {
        */
       image?: string;
       /**
-       * A folder with a Dockerfile, relative to the project, instead of an `image`. A worker [builds](../guides/builds.md) it whenever its content has changed. The mapping form has the folder as `context`, and accepts `dockerfile`, `args` and `target` as in Docker Compose. Its `pin` names an earlier build to run instead.
+       * A folder with a Dockerfile to [build](../guides/builds.md), relative to the project, instead of an `image`. A mapping has `context`, `dockerfile`, `args` and `target` as in Docker Compose, and `pin` to run an earlier build.
        */
       build?:
         | string
@@ -1192,17 +1192,17 @@ export interface Release {
        */
       entrypoint?: string[];
       /**
-       * Overrides the image's CMD, as in Docker Compose. These are the arguments of the entrypoint.
+       * Overrides the image's CMD: the arguments of the entrypoint.
        */
       command?: string[];
       /**
-       * Environment variables. `$(secret:NAME)` in a value is replaced by one of the `secrets`.
+       * Environment variables. They may contain `$(secret:NAME)`, and no other `$` is special.
        */
       environment?: {
         [k: string]: string | number | boolean;
       };
       /**
-       * Contents of small read-only files, by path in the container. They may contain `$(secret:NAME)`.
+       * Contents of read-only files by path, up to 200 KiB in all. They may contain `$(secret:NAME)`.
        */
       files?: {
         [k: string]: string;
@@ -1212,7 +1212,7 @@ export interface Release {
        */
       trustSiteCa?: boolean;
       /**
-       * Ports that other containers can reach under this container's name, in addition to the port of `page`. The readiness probe uses the port of `page`, or else the first TCP port.
+       * Ports at which other containers reach this one, besides that of `page`. With neither, all ports are reachable.
        */
       ports?: (number | string)[];
       /**
@@ -1229,7 +1229,7 @@ export interface Release {
         path?: string;
       };
       /**
-       * Persistent volumes, by mount path. A size creates a volume for this container alone. `{ size: 10Gi, name: html }` is a named volume that the release's containers can share. With `local: true`, it is on the disk of the container's `host`, which suits databases, and `disk: /mnt/big` puts it on [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder of the shared filesystem or of the container's `host`. Both mappings accept `readOnly: true`.
+       * [Volumes](../concepts/data.md#where-data-are) by mount path: a size, or a mapping. Containers share `{ size: 10Gi, name: html }`. `local` says whether it is on the disk of the container's `host`, and `disk` names [another disk](../guides/volumes.md) there. `{ path: /srv/home/films }` mounts a folder or file of the shared filesystem or the `host`. Both mappings accept `readOnly`.
        */
       volumes?: {
         [k: string]:
@@ -1248,7 +1248,7 @@ export interface Release {
        */
       memory?: string;
       /**
-       * Memory request: how much of its node's memory is set aside for the container. It cannot exceed `memory`.
+       * Memory that its node sets aside, twice during a rolling update. Pods that exceed their requests are evicted first.
        */
       memoryRequest?: string;
       /**
@@ -1278,7 +1278,7 @@ export interface Release {
        */
       devices?: string[];
       /**
-       * Linux capabilities of the container. A container with `devices` has all capabilities.
+       * Linux capabilities. A container with `devices` has all.
        */
       capabilities?: {
         /**
@@ -1301,7 +1301,7 @@ export interface Release {
         [k: string]: string;
       };
       /**
-       * Readiness probe, every ten seconds, instead of the check of a port: a command that runs in the container, or an HTTP request like `{ path: /health, port: 8080 }`. The container receives traffic only while it is ready. With `none`, it is ready as soon as it runs, and no run fails for the answer of its web app. A chart takes only `none`.
+       * Readiness probe, every 10 s with a timeout of 30 s: a command, or an HTTP request like `{ path: /health, port: 8080 }`. By default, the port of `page`, or else the first TCP port, must accept connections. Only a ready container gets traffic. `none`, which a chart takes too, also skips the check of its web app.
        */
       healthcheck?:
         | string[]
@@ -1317,19 +1317,19 @@ export interface Release {
           }
         | "none";
       /**
-       * Restarts the container when its `healthcheck` has failed for this long. It applies only once the check has passed, so a start may take any time. By default, a failing check restarts nothing.
+       * Restarts the container when its `healthcheck` has passed once, and then fails for this long. Allow more than any migration takes. By default, nothing restarts.
        */
       liveness?: number | string;
       /**
-       * Time allowed between SIGTERM and SIGKILL, that is, the pod's termination grace period. The default is `2m` with a writable volume, and `30s` without.
+       * Time between SIGTERM and SIGKILL. The default is `2m` with a writable volume, and `30s` without.
        */
       stopTimeout?: number | string;
       /**
-       * The worker to run on. By default, any worker. For a chart, the worker whose disk has its claims.
+       * The worker to run on, whatever its taints. By default, `volumes.defaultHost` if the release has a local volume, or else any. For a chart, the worker with its claims.
        */
       host?: string;
       /**
-       * Name of another container of the release, whose pod and `localhost` this one shares, or `host` for host networking.
+       * Another container, whose pod and `localhost` this one shares, or `host` for host networking, whose ports are not checked for conflicts.
        */
       network?: string;
       /**
@@ -1337,27 +1337,27 @@ export interface Release {
        */
       sidecar?: boolean;
       /**
-       * Name of another container of the release. This one becomes an init container of its pod, such as a database migration: it must run to completion each time before the other starts.
+       * Makes this an init container of the one named. It runs at every start of each replica, so it must be safe to repeat. Several run in name order.
        */
       runBefore?: string;
       /**
-       * Cron schedule in UTC, or one of `@hourly`, `@daily`, `@weekly`, `@monthly` and `@yearly`. The container becomes a [scheduled job](../guides/applications.md#scheduled-jobs), which runs to completion at these times.
+       * Makes the container a [scheduled job](../guides/applications.md#scheduled-jobs): a cron schedule in UTC, `@hourly`, `@daily`, `@weekly`, `@monthly` or `@yearly`.
        */
       schedule?: string;
       /**
-       * Number of replicas; 0 stops the container. All replicas share the same volumes.
+       * Number of replicas, which share their volumes. 0 stops the container, or pauses a job.
        */
       replicas?: number;
     };
   };
   /**
-   * The release's secrets, by name. A `generated` secret is derived from the stack secret `croft:secretSeed`, and a `given` one is read from the stack secret `croft:RELEASE.NAME`. Refer to one as `$(secret:NAME)` in `environment`, `files` and `values`, or as `$(secret:RELEASE.NAME)` from another release. A chart can also read them from the Secret `RELEASE-secrets`.
+   * [Secrets](../guides/applications.md#secrets) by name, each `generated` or `given`. Another release refers to one as `$(secret:RELEASE.NAME)`. A chart can also read them from the Secret `RELEASE-secrets`.
    */
   secrets?: {
     [k: string]: "generated" | "given";
   };
   /**
-   * Helm values, as plain data. Do not put secret values here: write `$(secret:NAME)` to refer to one of the `secrets`. `null` removes a default of the chart.
+   * Helm values. Write a secret as `$(secret:NAME)`. `null` removes a default of the chart.
    */
   values?: {
     [k: string]: unknown;
@@ -1449,11 +1449,11 @@ export interface Release {
    */
   atAddress?: string[];
   /**
-   * With `Local`, the application sees the IP address of each client that connects to `address`, and not that of a node. Only a node that runs one of its pods then announces the address, so all Services at the address must lead to the same pods, and these must run on nodes in the home network.
+   * With `Local`, the application sees the IP addresses of the clients at `address`. All Services there must then lead to the same pods, on nodes in the home network.
    */
   externalTrafficPolicy?: "Cluster" | "Local";
   /**
-   * An ingress route, or a list of routes, that gives a web app of the release a host name and HTTPS. It requires a `web` section.
+   * An ingress route, or a list, that gives a web app a host name and HTTPS. It requires a `web` section. Putting another name first reissues certificates.
    */
   page?:
     | {
@@ -1462,11 +1462,11 @@ export interface Release {
          */
         name: string;
         /**
-         * Routes only this path and those below it: `/api` matches /api and /api/users, but not /apis. The backend receives the whole path. Routes with different paths can share a `name`, also across releases, and the longest match wins.
+         * Routes only this path and those below it, without stripping it: `/api` matches /api/users, but not /apis. Routes can share a `name`, also across releases, and the longest match wins.
          */
         path?: string;
         /**
-         * The backend, which must serve plain HTTP: a Service of the chart, or one of the `programs`. The default is the container named like the release.
+         * A Service of the chart, or one of the `programs`. It gets plain HTTP, with the client's address in `X-Forwarded-For`. The default is the release's name.
          */
         service?: string;
         /**
@@ -1493,11 +1493,11 @@ export interface Release {
          */
         name: string;
         /**
-         * Routes only this path and those below it: `/api` matches /api and /api/users, but not /apis. The backend receives the whole path. Routes with different paths can share a `name`, also across releases, and the longest match wins.
+         * Routes only this path and those below it, without stripping it: `/api` matches /api/users, but not /apis. Routes can share a `name`, also across releases, and the longest match wins.
          */
         path?: string;
         /**
-         * The backend, which must serve plain HTTP: a Service of the chart, or one of the `programs`. The default is the container named like the release.
+         * A Service of the chart, or one of the `programs`. It gets plain HTTP, with the client's address in `X-Forwarded-For`. The default is the release's name.
          */
         service?: string;
         /**
@@ -1523,7 +1523,7 @@ export interface Release {
    */
   networkPolicy?: {
     /**
-     * Other releases that may connect to this one, on any port.
+     * Other releases that may connect to this one, on any port. For a chart, so may all pods in its namespace that belong to no release.
      */
     from?: string[];
     /**
@@ -1540,7 +1540,7 @@ export interface Release {
     toHome?: boolean;
   };
   /**
-   * Risks that are intended, so that Croft neither reports nor prevents them ([guide](../concepts/data.md)).
+   * Risks that Croft neither reports nor prevents. Each warning or refusal names the value that accepts it.
    */
   allow?: (
     | "forced-stop"

@@ -201,7 +201,7 @@ export const neighbour = z
     exporter: port
       .optional()
       .describe(
-        "Port on which the machine exposes Prometheus metrics, such as 9100 for node exporter.",
+        "Port on which the machine exposes Prometheus metrics, such as 9100 for node exporter. Alerts then treat it like a host.",
       )
       .meta({ examples: [9100] }),
   })

@@ -166,7 +166,7 @@ test("a balancer that faces the internet forwards web traffic home, and nothing 
 
 test("without `web`, nothing of it is left, and plain HTTP is back", async () => {
   writeFileSync(inventory, before);
-  // As docs/concepts/security.md says.
+  // As docs/recovery/troubleshooting.md says.
   await site.on("gate", "nft delete table inet croft");
   await site.up();
   expect(await site.preview()).toEqual([]);
