@@ -1,4 +1,4 @@
-# Attaches the package to the release of a tag like v0.5.0.
+# Attaches the package to the release of a tag like v0.6.0.
 name: release
 on:
   push: { tags: ["v*"] }
