@@ -25,7 +25,7 @@ const power = "operation/power-off-on operation/stopped-host";
  * the top level.
  */
 export const filesByFolder: Readonly<Record<string, string>> = {
-  "": "setup/installed-package setup/first-site",
+  "": "setup/installed-package setup/installations setup/first-site",
   artifacts: "applications/container-fields setup/first-site",
   charts: `applications/container-fields applications/examples applications/image-releases
     applications/kafka applications/cassandra`,
@@ -115,8 +115,8 @@ export const filesByFolder: Readonly<Record<string, string>> = {
   "lab/machine": `kernel/arm64 kernel/arm64-control-plane kernel/arm64-release kernel/only-host kernel/worker
     kernel/workstation`,
   "lab/plugins": "preview/preview-matches-up applications/chart-life",
-  program:
-    "setup/installed-package applications/library-and-jobs setup/first-site setup/plain-pulumi",
+  program: `setup/installed-package setup/installations applications/library-and-jobs
+    setup/first-site setup/plain-pulumi`,
   provider: `hosts/host-kinds preview/preview-matches-up preview/drift-core preview/secret-leaks
     preview/interruptions preview/killed-engine hosts/lockout hosts/transient-units
     upgrades/released-versions`,

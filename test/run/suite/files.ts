@@ -69,7 +69,7 @@ const table: Record<Exclude<Needs, "tools">, { preloaded?: string; bare: string 
       cluster/expired-certificates hosts/host-kinds hosts/lockout hosts/transient-units
       hosts/ubuntu-userland network/ipv6-mesh operation/alerts recovery/lost-control-plane
       recovery/lost-only-host recovery/recovery recovery/running-host recovery/intruder
-      setup/first-site setup/fresh-machines setup/maas setup/shared-stacks
+      setup/first-site setup/fresh-machines setup/installations setup/maas setup/shared-stacks
       setup/single-node storage/chart-volumes upgrades/debian-upgrade upgrades/released-builds
       upgrades/released-backups
       upgrades/released-rollback web/routes-and-clients web/ways-in`,
