@@ -111,7 +111,9 @@ test("a full backup disk restores, also for a host that has lost all its notes",
     said: expect.stringMatching(/^.*\n.*is full; make room with `npx croft backup prune`.*\n$/),
   });
   await on("one", `mv ${home} ${home}.was`);
-  await site.up();
+  const { code, output } = await site.tryUp();
+  expect(output).toMatch(/The changes are applied, but the state is not backed up: .* is full/);
+  expect(code).not.toBe(0);
   expect(await attention()).toMatch(/^two: no backup can be made, since the disk of .*\n$/);
   expect(await expectRestore()).toContain("since its disk is full");
   await on("two", "umount /srv/backups");

@@ -176,8 +176,13 @@ export class LabSite {
 
   /** Applies the declaration. @returns the executed steps, from the engine's event log */
   async up(): Promise<readonly Step[]> {
-    const { code, steps, output } = await this.tryUp();
-    if (code !== 0) throw new Error(`up: exit ${code}\n${output}`);
+    const { code, steps, remarks, output } = await this.tryUp();
+    if (code !== 0) {
+      // The end of the output may have only other resources' warnings.
+      const errors = remarks.filter(({ text }) => text.startsWith("error:"));
+      const lines = errors.map(({ name, text }) => `${name}: ${text}\n`);
+      throw new Error(`up: exit ${code}\n${lines.join("")}${output}`);
+    }
     return steps;
   }
 
