@@ -147,7 +147,10 @@ test(
 );
 
 test("the application comes back with its data, and a host's files too", long, async () => {
-  await site.up();
+  // The cluster comes back in the first run, and its objects in the second.
+  expect((await site.tryUp()).errors.map(({ text }) => text)).toEqual([
+    expect.stringMatching(/^The Kubernetes API is back, .* run `pulumi up` again$/),
+  ]);
   // The database waits for its local volume, instead of starting empty.
   declare("60s");
   const { code, output } = await site.tryUp();

@@ -141,7 +141,9 @@ test("an application is added, and nothing is left to do", async () => {
   expect(summary.split("\n").length, summary).toBeLessThanOrEqual(10);
   await user.type(blocksOf("4.")[0]!, ...pulumiUp);
   expect(await user.type("npx croft check")).toContain("to nas:/srv/backups, with git");
-  expect(await user.type("npx croft up", unlock)).toContain("https://home.internal is ready.\n");
+  expect(await user.type("npx croft up --yes -- --skip-preview", unlock)).toContain(
+    "https://home.internal is ready.\n",
+  );
   expect(await user.type("npx croft status")).toMatch(
     /-- release git: has no backup yet[^]*-- alerts: there is no receiver/,
   );

@@ -176,10 +176,9 @@ export class LabSite {
 
   /** Applies the declaration. @returns the executed steps, from the engine's event log */
   async up(): Promise<readonly Step[]> {
-    const { code, steps, remarks, output } = await this.tryUp();
+    const { code, steps, errors, output } = await this.tryUp();
     if (code !== 0) {
       // The end of the output may have only other resources' warnings.
-      const errors = remarks.filter(({ text }) => text.startsWith("error:"));
       const lines = errors.map(({ name, text }) => `${name}: ${text}\n`);
       throw new Error(`up: exit ${code}\n${lines.join("")}${output}`);
     }
@@ -187,7 +186,9 @@ export class LabSite {
   }
 
   /** Applies the declaration, which may fail. */
-  async tryUp(): Promise<Diagnostics & { readonly code: number; readonly output: string }> {
+  async tryUp(): Promise<
+    ReturnType<typeof executed> & { readonly code: number; readonly output: string }
+  > {
     const folder = mkdtempSync(join(tmpdir(), "croft-up-"));
     const log = join(folder, "events.json");
     const argv = ["up", "--yes", "--skip-preview", "--non-interactive", "--event-log", log];

@@ -74,7 +74,12 @@ interface LoggedEvent {
 }
 
 /** What an engine did, from its event log with one JSON document per line. */
-export function executed(log: string): { readonly steps: Step[]; readonly remarks: Remark[] } {
+export function executed(log: string): {
+  readonly steps: Step[];
+  readonly remarks: Remark[];
+  /** The remarks that have failed the run. */
+  readonly errors: Remark[];
+} {
   const events = log
     .split("\n")
     .filter((line) => line !== "")
@@ -90,7 +95,8 @@ export function executed(log: string): { readonly steps: Step[]; readonly remark
   const steps = changes(done).filter(
     ({ kind, name }) => !(kind.startsWith("pulumi:providers:") && /^default(_|$)/.test(name)),
   );
-  return { steps, remarks: remarks(said) };
+  const errors = remarks(said.filter(({ severity }) => severity === "error"));
+  return { steps, remarks: remarks(said), errors };
 }
 
 /** A step as one line, so that a failed comparison is readable. */
