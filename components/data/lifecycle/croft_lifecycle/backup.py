@@ -137,7 +137,9 @@ class Backup:
             text = unkept_data(sources.release, self.settings, sources.readers)
         except Failure as failure:
             text = f"its containers could not be checked for them: {failure}"
-        advice = f'See docs/concepts/data.md#data-outside-volumes. {self.last_pass.allow_advice("writes-outside-volumes")}'
+        advice = (
+            f"See docs/concepts/data.md#data-outside-volumes. {self.last_pass.allow_advice('writes-outside-volumes')}"
+        )
         reason = "it was copied without being stopped, and lacks the data outside its volumes"
         return Problem(f"{reason}: {text}", advice) if text else None
 

@@ -92,7 +92,9 @@ class Borg:
         cause = re.findall(r"^[\w.]*Error: .*", output, re.MULTILINE)[-1:]
         text = f"`borg {action}` has failed: {' '.join(cause or message) or f'exit code {code}'}"
         if DAMAGE.search(output):
-            return RepositoryDamaged(f"{text}. {self.repository} is damaged; see docs/recovery/repositories.md#a-damaged-repository")
+            return RepositoryDamaged(
+                f"{text}. {self.repository} is damaged; see docs/recovery/repositories.md#a-damaged-repository"
+            )
         if re.search(r"^Connection closed by remote host", output, re.MULTILINE):
             return RepositoryUnreachable(text)
         return Failure(text)
