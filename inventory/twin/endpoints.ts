@@ -1,6 +1,6 @@
 /**
- * What a twin does with each field of the inventory that leads out of the site. docs/developers/lab.md has the
- * same list.
+ * What a twin does with each field of the inventory that leads out of the site.
+ * docs/developers/lab.md has the same list.
  */
 import type { Finding } from "../fault";
 import { hostIn, type Keys, placeholderFor, TwinEditor } from "./editor";

@@ -1,6 +1,6 @@
 /**
- * What a twin has in place of the things that its workstation cannot provide. docs/developers/lab.md has the
- * same list.
+ * What a twin has in place of the things that its workstation cannot provide.
+ * docs/developers/lab.md has the same list.
  */
 import { parseImage, taggedImage } from "../image-reference";
 import { valueAt } from "../source";

@@ -1,6 +1,7 @@
 /**
- * `croft/sdk` as a project that `init` has written uses it, with the examples of docs/guides/typescript.md.
- * There is no engine here: test/lab/applications/library-and-jobs.test.ts runs them on a site.
+ * `croft/sdk` as a project that `init` has written uses it, with the examples of
+ * docs/guides/typescript.md. There is no engine here:
+ * test/lab/applications/library-and-jobs.test.ts runs them on a site.
  */
 import { spawnSync } from "node:child_process";
 import {

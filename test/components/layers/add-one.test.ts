@@ -14,7 +14,8 @@ import { record } from "../../support/record";
 import { stackDocument } from "../../support/stacks";
 import { Banner } from "./banner/banner";
 
-// What docs/developers/architecture.md says under "Adding a layer": a folder, and a line in each of two files.
+// What docs/developers/architecture.md says under "Adding a layer": a folder, and a line in each of
+// two files.
 vi.mock("#components/layers", async (original) => {
   const { layers } = await original<typeof Layers>();
   const { bannerLayer } = await import("./banner/layer.js");

@@ -1,8 +1,8 @@
 /**
- * Follows docs/start/migrating-from-compose.md on a machine that is the old one and becomes the site that
- * `init` writes, and goes back again. The test creates this twin, and removes it. It prints figures
- * for docs/developers/benchmarks.md. Not proved here: Docker itself. podman runs the old containers, and apt
- * gets empty packages with the names and conflicts of Docker's.
+ * Follows docs/start/migrating-from-compose.md on a machine that is the old one and becomes the
+ * site that `init` writes, and goes back again. The test creates this twin, and removes it. It
+ * prints figures for docs/developers/benchmarks.md. Not proved here: Docker itself. podman runs the
+ * old containers, and apt gets empty packages with the names and conflicts of Docker's.
  */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,8 +1,8 @@
 /**
- * Follows docs/start/migrating-from-compose.md with Miniflux and PostgreSQL, which run under Debian's
- * Docker and Docker Compose on the machine that then becomes the site. The test creates this twin,
- * and removes it with Docker's containers and volumes. Not proved here: the packages of docker.com,
- * and without the internet the official images.
+ * Follows docs/start/migrating-from-compose.md with Miniflux and PostgreSQL, which run under
+ * Debian's Docker and Docker Compose on the machine that then becomes the site. The test creates
+ * this twin, and removes it with Docker's containers and volumes. Not proved here: the packages of
+ * docker.com, and without the internet the official images.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

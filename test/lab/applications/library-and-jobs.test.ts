@@ -1,8 +1,8 @@
 /**
  * A site of one node in a folder of its own, with Croft installed from its package: the library
- * with the examples of docs/guides/typescript.md, `--target`, and scheduled jobs. The test creates this twin,
- * and removes it. Each test continues where the one before has ended. Not proved here: Pulumi's own
- * plugins, and that a job follows its volume's pod among several nodes.
+ * with the examples of docs/guides/typescript.md, `--target`, and scheduled jobs. The test creates
+ * this twin, and removes it. Each test continues where the one before has ended. Not proved here:
+ * Pulumi's own plugins, and that a job follows its volume's pod among several nodes.
  */
 import { execFileSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";

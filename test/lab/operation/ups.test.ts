@@ -1,9 +1,9 @@
 /**
  * Power outages, reported by NUT's dummy-ups, on a site whose database runs on a control plane and
  * has its files on another host's Ceph. The test creates this twin, and removes it. Each test
- * continues where the one before has ended, and the last prints figures for docs/developers/benchmarks.md. Not
- * proved here: that a real UPS cuts and restores its output, and that firmware then starts the
- * machines. The test does both.
+ * continues where the one before has ended, and the last prints figures for
+ * docs/developers/benchmarks.md. Not proved here: that a real UPS cuts and restores its output, and
+ * that firmware then starts the machines. The test does both.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

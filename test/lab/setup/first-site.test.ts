@@ -1,8 +1,8 @@
 /**
- * docs/start/first-site.md, typed into the terminal of a new user, with the package of this checkout. The
- * machines have password login and sudo with a password, and only their addresses differ from the
- * page. Not proved here: upstream's release pages, registries and plugins, which the lab's mirror
- * replaces, and a router's DHCP, for which the user's resolv.conf is edited.
+ * docs/start/first-site.md, typed into the terminal of a new user, with the package of this
+ * checkout. The machines have password login and sudo with a password, and only their addresses
+ * differ from the page. Not proved here: upstream's release pages, registries and plugins, which
+ * the lab's mirror replaces, and a router's DHCP, for which the user's resolv.conf is edited.
  */
 import { X509Certificate } from "node:crypto";
 import { appendFileSync, readFileSync, statSync } from "node:fs";

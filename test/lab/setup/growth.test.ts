@@ -1,6 +1,6 @@
 /**
- * docs/guides/growing.md: one machine becomes two, and then three with Ceph, under MariaDB and a chart's
- * PostgreSQL.
+ * docs/guides/growing.md: one machine becomes two, and then three with Ceph, under MariaDB and a
+ * chart's PostgreSQL.
  */
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, expect, test } from "vitest";

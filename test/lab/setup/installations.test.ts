@@ -1,7 +1,7 @@
 /**
- * Each way to install Croft outside its checkout, on the tests' own Node.js and on Node.js 24, brings
- * up a site of one machine from a TypeScript program and include. Not proved here: an installation
- * from a registry.
+ * Each way to install Croft outside its checkout, on the tests' own Node.js and on Node.js 24,
+ * brings up a site of one machine from a TypeScript program and include. Not proved here: an
+ * installation from a registry.
  */
 import { symlinkSync } from "node:fs";
 import { resolve } from "node:path";

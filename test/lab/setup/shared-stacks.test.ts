@@ -1,6 +1,7 @@
 /**
- * `home` and `staging` on shared YAML and TypeScript, as docs/guides/stacks.md and docs/guides/typescript.md
- * describe it, from an installed package. Each test continues where the one before has ended.
+ * `home` and `staging` on shared YAML and TypeScript, as docs/guides/stacks.md and
+ * docs/guides/typescript.md describe it, from an installed package. Each test continues where the
+ * one before has ended.
  */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";

@@ -28,8 +28,9 @@ const executedPages: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Tells the paths that a file depends on besides the shared ones: itself, its pages and its helpers.
- * A helper in a folder named `support` stands for all of that folder, since scripts are beside it.
+ * Tells the paths that a file depends on besides the shared ones: itself, its pages and its
+ * helpers. A helper in a folder named `support` stands for all of that folder, since scripts are
+ * beside it.
  */
 export function ownPathsOf(checkout: string, file: SuiteFile): (path: string) => boolean {
   const helpers = withHelpers(pathOf(file), checkout).filter((path) => !isShared(path));

@@ -35,7 +35,8 @@ export async function foreignLease(api: Api, release: string): Promise<Lease | u
 /**
  * Returns when that operation has finished or its Lease has expired. There is no timeout, since the
  * first backup of many files takes hours, and one that stalls ends by itself. Only an upgrade then
- * takes the Lease, so another change does not keep out an operation that begins in the same seconds.
+ * takes the Lease, so another change does not keep out an operation that begins in the same
+ * seconds.
  */
 export async function awaitForeignLease(
   session: Pick<Session, "signal" | "progress">,
