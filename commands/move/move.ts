@@ -92,7 +92,7 @@ export async function move(
     if (names.length > 0) await engine.requireUnlocked();
     await whileAllStopped(stopping, moves, async () => {
       await copyRest(copies, pool, context);
-      for (const release of stopping) release.beginChange();
+      for (const release of stopping) await release.beginChange();
       await switchOver(moves, context);
       if (names.length === 0) return;
       say(`Running \`pulumi up\` for ${names.join(", ")}.`);

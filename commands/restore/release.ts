@@ -25,10 +25,12 @@ import {
   type Restored,
   unpack,
 } from "../../components/data/recovery/restore";
+import type { DataChange } from "../../components/data/recovery/unfinished";
 import { refuseUnkeptInRelease } from "../../components/data/recovery/unkept";
 import { withLease } from "../../components/data/recovery/with-lease";
 import type { Release } from "../../components/releases/schema";
 import { command } from "../../inventory/suggest";
+import { quote } from "../../provider/shell-file";
 import { UsageError } from "../command-line";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
@@ -40,6 +42,12 @@ export interface RestorePlan {
   readonly all: readonly Restored[];
   swap(unpacked: readonly Restored[]): Promise<void>;
 }
+
+/** @param line the command that restores them */
+export const changeOf = (line: string, all: readonly Restored[]): DataChange => ({
+  command: line,
+  parts: all.map(({ name, selected, host }) => ({ path: name + selected, host })),
+});
 
 /**
  * Finds out where the volumes of a backup go, and prints that.
@@ -210,8 +218,9 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
       const volumes = all.map((volume) => volume.name);
       await leased.whileStopped(volumes, async () => {
         restored = await catchUp(restored, context);
-        leased.beginChange();
-        return swap(restored);
+        const part = path === undefined ? "" : ` ${quote(path)}`;
+        const options = `--release ${name}${part} --at "${backup.time}" --stack ${stack}`;
+        await leased.write(changeOf(command("restore", options), all), () => swap(restored));
       });
       const gaps = describeGaps(restored) ?? otherMajor;
       if (all.some(({ isNew }) => isNew)) {

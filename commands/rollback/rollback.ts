@@ -39,7 +39,7 @@ import { command } from "../../inventory/suggest";
 import { accessOf } from "../../provider/access";
 import { UsageError } from "../command-line";
 import { acceptsDamage, describeGaps } from "../restore/gaps";
-import { planRestore, type RestorePlan } from "../restore/release";
+import { changeOf, planRestore, type RestorePlan } from "../restore/release";
 import { agreed } from "../run";
 import type { SiteContext } from "../site";
 import { type PathChoice, pathsToRestore } from "./paths";
@@ -144,6 +144,7 @@ async function restoreAndRevert(
   let restored = await unpack(restore?.all ?? [], context);
   if (!(await acceptsDamage(name, restored, args.yes, context))) return false;
   await project.requireUnlocked();
+  const repetition = command("rollback", `${name} --at "${backup.time}" --stack ${args.stack}`);
   // By this, `pulumi up` knows whether the data are already those of the versions that it is given.
   const note = (restored: string) =>
     writeRecord(cluster, named, { from: versions, images, answered: [], restored });
@@ -151,11 +152,12 @@ async function restoreAndRevert(
     restored.map((volume) => volume.name),
     async () => {
       restored = await catchUp(restored, context);
-      leased.beginChange();
-      if (restore !== undefined) {
-        await note(halfRestored);
-        await restore.swap(restored);
-      }
+      if (restore === undefined) await leased.beginChange();
+      else
+        await leased.write(changeOf(repetition, restore.all), async () => {
+          await note(halfRestored);
+          await restore.swap(restored);
+        });
       await note(backup.name);
       const written = write(await restoredLayouts(release, running, versions, context));
       if (written.length > 0) say(`Wrote ${written.join(" and ")}.`);

@@ -10,7 +10,9 @@ import { leastFreeGibibytes } from "#components/kubernetes/render-kubeadm";
 import { isWithin } from "#components/releases/containers/containers";
 import { size } from "#components/common/units";
 import { isNode } from "#inventory/site";
+import { command } from "#inventory/suggest";
 import { accessOf } from "#provider/access";
+import { quote } from "#provider/shell-file";
 import { Pool } from "#provider/ssh/pool";
 import { UsageError } from "../../command-line";
 import { agreed, type CommandContext } from "../../run";
@@ -54,6 +56,7 @@ async function importInto(
   {
     from,
     to,
+    stack,
     yes,
     source,
     volume,
@@ -115,10 +118,13 @@ async function importInto(
       if (more > 0) say(`  and ${more} more`);
       if (!yes && !(await agreed(context, "replace them"))) return false;
     }
-    await leased.whileStopped(volume.kind === "claim" ? [name] : [], () => {
-      leased.beginChange();
-      return copy(route, context);
-    });
+    const change = {
+      command: command("import", `--data ${quote(from)} ${quote(to)} --stack ${stack}`),
+      parts: [{ path: name, host }],
+    };
+    await leased.whileStopped(volume.kind === "claim" ? [name] : [], () =>
+      leased.write(change, () => copy(route, context)),
+    );
     // This is no failure, and gets little time, since the release may need the data of its other
     // volumes first.
     const problem = await leased.awaitReady(60);

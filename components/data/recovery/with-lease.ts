@@ -9,6 +9,7 @@ import { readRecord, unfinishedRollback } from "../../releases/upgrade/record";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../lifecycle/context";
 import { Operation, type OperationArgs } from "../lifecycle/operation";
+import { type DataChange, noteChange, requireRewritten } from "./unfinished";
 
 /** A release whose Lease a command has. */
 export class LeasedRelease {
@@ -24,17 +25,30 @@ export class LeasedRelease {
   ) {}
 
   /**
-   * Call this before the first change of its data. If the work fails afterwards, the release stays
-   * stopped.
+   * Call this before a change that leaves every volume whole at each moment. If the work fails
+   * afterwards, the release stays stopped.
+   * @throws UsageError if an unfinished command has written to its volumes
    */
-  beginChange(): void {
+  async beginChange(): Promise<void> {
+    await requireRewritten(this.release.name, [], this.context);
     this.isHalfWritten = true;
   }
 
   /**
+   * Writes to its volumes. If that fails or is killed, the release stays stopped, and no run starts
+   * it until a command has written them again.
+   * @throws UsageError if an unfinished command has written to others
+   */
+  async write(change: DataChange, work: () => Promise<void>): Promise<void> {
+    const finish = await noteChange(this.release.name, change, this.context);
+    this.isHalfWritten = true;
+    await work();
+    await finish();
+  }
+
+  /**
    * Suspends its jobs, scales it to zero, does the work once its pods are gone, and starts it
-   * again. If the command is killed, the release stays stopped until the next one finishes, and a
-   * preview shows that as drift.
+   * again. If the command is killed, the release stays stopped, and a preview shows that as drift.
    * @param volumes the names of those that no other pod may use either
    */
   async whileStopped(volumes: readonly string[], work: () => Promise<void>): Promise<void> {
@@ -47,7 +61,7 @@ export class LeasedRelease {
         `Suspending the jobs of ${name}, and waiting for their runs to end. \`npx croft kubectl -- -n ${namespace} get jobs\` lists them.`,
       );
     const begun = Date.now();
-    const advice = "until this command has finished, or `npx croft up` starts it as it is";
+    const advice = "until this command has finished";
     const start = () => operation.step("start", { reasons: ["command"] });
     let isStopped: boolean;
     try {
@@ -145,8 +159,8 @@ export async function withLease<Context extends DataContext, T>(
     }
     // What a killed backup has left must not stay stopped while this command prepares.
     if (reasons.length > 0 && !isHalfWritten) await operation.step("start", { reasons });
-    const leased = new LeasedRelease(release, operation, context, isHalfWritten);
-    return work(leased, { ...context, session: operation.session });
+    const leasedContext = { ...context, session: operation.session };
+    return work(new LeasedRelease(release, operation, leasedContext, isHalfWritten), leasedContext);
   });
 }
 

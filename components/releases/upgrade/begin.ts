@@ -9,6 +9,7 @@ import { inheritedHolder } from "../../data/lifecycle/lease";
 import { Operation } from "../../data/lifecycle/operation";
 import { type Named, runStep } from "../../data/lifecycle/steps";
 import { SshApi } from "../../kubernetes/live/api/ssh";
+import { halfWrittenRefusals } from "../live/unfinished-changes";
 import { chartVersionKey, sameVersions, type Versions } from "./versions";
 import { type Declared, needsOldVersion, withoutBackupAdvice } from "./inspect";
 import { pullImages } from "./images";
@@ -78,6 +79,7 @@ export async function beginUpgrade(
 ): Promise<void> {
   const { members } = declared.upgrade;
   if (members.length === 0) {
+    await refuseHalfWritten(session, declared);
     const newest = await reconciliation.read();
     if (newest !== undefined) await pull(session, declared, versionsIn(newest));
     return void (await reconciliation.repair());
@@ -105,6 +107,12 @@ export function refuseUnfinishedRollback(
     throw new Error(unfinishedRollback(release, upgrade.stack));
 }
 
+/** The command that this run has waited for may have been killed. */
+async function refuseHalfWritten(session: Session, declared: Declared): Promise<void> {
+  const [refusal] = await halfWrittenRefusals(session, declared);
+  if (refusal !== undefined) throw new Error(refusal);
+}
+
 /** @returns whether the release has the record of an upgrade now */
 async function prepare(
   operation: Operation,
@@ -115,6 +123,7 @@ async function prepare(
   const before = await read();
   const progress = await noteAttempt(cluster, declared, before);
   refuseUnfinishedRollback(progress, declared);
+  await refuseHalfWritten(cluster.session, declared);
   if (before !== undefined)
     await pull(cluster.session, declared, phaseOf(progress, before).versions);
   // A killed run may have left a server on the data that the repair starts another one on.

@@ -7,12 +7,14 @@ import { describeRestart, usersOfOwnSecret } from "../charts/restarts";
 import { releasedObjects } from "../live/manifest";
 import { inspectChart } from "../live/chart/preview";
 import { missingPaths } from "../live/missing-paths";
+import { halfWrittenRefusals } from "../live/unfinished-changes";
 import { unkeptRefusals } from "../live/unkept-data";
 import { replacedPods } from "./changes";
 import { inspect, type ReleaseInspection } from "./inspect";
 import { progressOf, versionsIn } from "./record";
 import { leavesOf, sameVersions, type Versions } from "./versions";
 import type { Records } from "../live/record";
+import type { Found } from "../kinds/release-objects/read";
 import type { ReleaseObjectsInputs } from "../kinds/release-objects/resource";
 import type { Surveyed } from "../kinds/release-objects/survey";
 import { phaseOf } from "./phase";
@@ -99,7 +101,7 @@ export function adoptionRefusals(
 export function withUpgrade(
   reader: Reader,
   live: Live<ReleaseObjectsInputs>,
-  { newest, versions }: Records & { readonly versions: Versions | undefined },
+  { newest, versions, work }: Found,
   declared: ReleaseObjectsInputs,
 ): Live<ReleaseObjectsInputs> {
   if (newest === undefined || versions === undefined) return live;
@@ -132,12 +134,14 @@ export function withUpgrade(
       const replaced = all.flatMap(({ replaced = [] }) =>
         replaced === "all" ? workloadsOf(newest) : replaced,
       );
+      const details = [...new Set(all.flatMap((inspection) => inspection.details))];
       const refusals = [
+        ...(details.length > 0 && !work ? await halfWrittenRefusals(reader, news) : []),
         ...all.flatMap(({ refusals = [] }) => refusals),
         ...(await unkeptRefusals(reader, news, replaced)),
       ];
       return {
-        details: [...new Set(all.flatMap(({ details }) => details))],
+        details,
         warnings: all.flatMap(({ warnings = [] }) => warnings),
         ...refusing(release, refusals),
       };

@@ -104,6 +104,7 @@ export class StandInHost implements Session {
         .replaceAll("/etc/haproxy", `${this.folder}/haproxy`)
         .replaceAll("/etc/borgmatic/croft", `${this.folder}/borgmatic`)
         .replaceAll("/var/lib/croft/backups", `${this.folder}/backups`)
+        .replaceAll("/var/lib/croft/unfinished", `${this.folder}/unfinished`)
         .replaceAll("/var/lib/croft/generated", `${this.folder}/generated`)
         .replaceAll("/var/lib/croft/last-run.json", `${this.folder}/last-run.json`)
         .replaceAll("/etc/needrestart", `${this.folder}/needrestart`)

@@ -264,17 +264,39 @@ test("the preview accepts the machine while Debian's Docker runs there", async (
   expect(await site.preview()).not.toEqual([]);
 });
 
-test("on Croft the API has the same data, with what arrived after the first copy", async () => {
+/** Runs a copy whose rsync is killed before it has reached PostgreSQL's tables. */
+async function breakCopy(): Promise<void> {
+  const rsync = "/usr/local/bin/rsync";
+  await on(`cat >${rsync} <<'END'
+#!/bin/sh
+case $* in *--info=progress2*) /usr/bin/rsync "$@" --exclude=/base; kill -KILL $$ ;; esac
+exec /usr/bin/rsync "$@"
+END
+    chmod +x ${rsync}`);
+  const argv = ["dist/program/croft.js", ...copy, "--yes", "--stack", stack];
+  expect((await site.run("node", argv)).stderr).toContain("copying to solo");
+  await on(`rm ${rsync}`);
+}
+
+test("Croft starts it only on a complete copy, which has what arrived after the first", async () => {
   await croft(...copy);
   await receive(onDocker, "Haymaking");
   const before = await contents(onDocker);
   expect(before.entries.at(-1)).toMatchObject({ title: "Haymaking" });
 
   await on(`${COMPOSE} stop`);
-  await croft(...copy, "--yes");
+  await breakCopy();
   await on(`${APT} remove docker.io containerd`);
   await site.lab("fault", "crash", "solo");
   await site.lab("fault", "start", "solo");
+  const refused = await site.run("pulumi", ["up", "--yes", "--non-interactive"], 1200);
+  expect(refused.code, refused.stdout).not.toBe(0);
+  expect(refused.stdout.replaceAll("'", "")).toContain(
+    `may be half written, since \`npx croft ${copy.join(" ")} --stack ${stack}\` has not finished`,
+  );
+  const pods = "kubectl --kubeconfig /etc/kubernetes/admin.conf -n miniflux get pods -o name";
+  expect(await on(pods)).toBe("");
+  await croft(...copy, "--yes");
   await site.up();
 
   writeFileSync(root, `${await site.output("webAuthority")}\n`);

@@ -48,6 +48,32 @@ test("deleted claims come back with their data", async () => {
   await ledger.expectData(["first"]);
 });
 
+test(
+  "no run starts a chart after its restore was killed, until that is repeated",
+  long,
+  async () => {
+    await croft("backup --release ledger");
+    const mv = "/usr/local/bin/mv";
+    await site.machines.on(
+      "nuc",
+      `cat >${mv} <<'END'; chmod +x ${mv}
+#!/bin/sh
+/usr/bin/mv "$@" || exit
+case $* in *data-db-0/before-restore-*) kill -KILL $PPID ;; esac
+END`,
+    );
+    await croft("! restore --release ledger --yes");
+    await site.machines.on("nuc", `rm ${mv}`);
+    const advice = /may be half written, since `npx croft (restore .*)` has not finished/;
+    expect(await croft("preview")).toMatch(advice);
+    const [, repetition] = advice.exec(await croft("! up --yes -- --skip-preview"))!;
+    expect(await kubectl("-n ledger get pods -o name")).toBe("");
+    await croft(`${repetition} --yes`);
+    await ledger.expectData(["first"]);
+    await site.expectEmptyPreview();
+  },
+);
+
 test("`move` takes a chart to another host's disk, and a volume to its own host's", async () => {
   for (const machine of ["nuc", "nas"]) await addDisk(machine);
   site.edit({

@@ -15,6 +15,7 @@ import { recreateSecrets } from "../../live/chart/reinstall";
 import { awaitRemoval } from "../../live/chart/removal";
 import { markUsersOfOwnSecret } from "../../live/chart/restart";
 import { missingPaths } from "../../live/missing-paths";
+import { halfWrittenRefusals } from "../../live/unfinished-changes";
 import { repairedWorkloads, unkeptRefusals } from "../../live/unkept-data";
 import { beginUpgrade } from "../../upgrade/begin";
 import { emptyPgdataFaults } from "../../upgrade/postgres/pgdata";
@@ -100,6 +101,9 @@ export const kind: Kind<ReleaseObjectsInputs> = {
   },
 
   async refuse(reader, { chart, ...declared }, live) {
+    const isBusy = live?.differences["busy"] !== undefined;
+    const halfWritten = isBusy ? [] : await halfWrittenRefusals(reader, declared);
+    if (halfWritten.length > 0) return halfWritten;
     if (live?.namespace !== declared.namespace && (await isLeftInDefault({ ...declared, chart })))
       return [defaultNamespaceRefusal(declared.release, "is installed")];
     const adoption =

@@ -35,7 +35,10 @@ function restoring(renewal: Error, facts = stepAnswer().facts) {
   const context = { site, session, say: (line: string) => void lines.push(line) };
   const run = (work: (fenced: Session) => Promise<unknown>) =>
     withLease({ name: "restore", stack: "home" }, site.releases[0]!, context, (leased, fenced) =>
-      leased.whileStopped([], async () => void (leased.beginChange(), await work(fenced.session))),
+      leased.whileStopped([], async () => {
+        await leased.beginChange();
+        await work(fenced.session);
+      }),
     );
   return { steps, lines, run };
 }

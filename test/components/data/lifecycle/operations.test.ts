@@ -118,6 +118,40 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
     ]);
   });
 
+  describe("after a restore that is killed between two volumes", () => {
+    const refusal =
+      /^db, files of page may be half written, since `npx croft restore --release page --at "(.*)" --stack home` has not finished\..* run `sudo (rm \S+)` on node1$/;
+
+    async function killedRestore() {
+      const { site, cluster, on, sh } = await borgSite();
+      await site.backUp();
+      await sh("for volume in db files; do echo later >volumes/web/$volume/data/later; done");
+      on(/^mv -T .*files\/restoring/, ({ actor }) => site.kill(actor));
+      await expect(site.restore()).rejects.toThrow("killed");
+      on(/^/);
+      const message = await site.upgrade({}).catch((error: Error) => error.message);
+      const [, at, removal] = refusal.exec(String(message))!;
+      return { site, cluster, sh, at, removal: removal! };
+    }
+
+    test("nothing starts the release until all of it is restored", async () => {
+      const { site, cluster, sh, at } = await killedRestore();
+      await expect(site.upgrade(second)).rejects.toThrow(refusal);
+      await expect(site.restore(undefined, { path: "db" })).rejects.toThrow(refusal);
+      expect(cluster.state).toBe("0 2 command");
+      expect(await site.restore(undefined, { at })).toBe(true);
+      await site.upgrade(second);
+      expect([cluster.state, await sh("find volumes/web/*/data -name later")]).toEqual(["2", ""]);
+    });
+
+    test("its owner may keep the data as they are", async () => {
+      const { site, cluster, sh, removal } = await killedRestore();
+      await sh(removal);
+      await site.upgrade({});
+      expect(cluster.replicas).toBe(2);
+    });
+  });
+
   test("a release whose claim was deleted is not stopped", async () => {
     const { site, cluster, stops, list } = await borgSite();
     const message = /PersistentVolumeClaim db was deleted.*Run `npx croft up`/;

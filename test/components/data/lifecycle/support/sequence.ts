@@ -39,7 +39,7 @@ const expectedErrors = [
   /\bkilled\b|has made no progress/,
   /Helm has timed out|it is not ready/,
   /an interrupted .* has left page stopped|of page is running|also upgrades page|is still on|has made no backup/,
-  /^a move is unfinished/,
+  /^a move is unfinished|of page may be half written/,
 ];
 
 /**
