@@ -1,3 +1,4 @@
+import { inheritedHolder } from "#components/data/lifecycle/lease";
 import type { Named } from "#components/data/lifecycle/steps";
 import { withApi } from "#components/kubernetes/live/api/https";
 import type { Session } from "#provider/kind";
@@ -41,12 +42,23 @@ export async function checkRelease(
   if (newest !== undefined) await withApi(kubeconfig, (api) => markPassed(api, newest));
 }
 
+/** Starts what Helm has left stopped. This run must have the release's Lease. */
+async function startChart(inputs: ReleaseCheckInputs): Promise<void> {
+  if (!inputs.isChart) return;
+  await withApi(inputs.kubeconfig, async (api) => {
+    const newest = await newestRevision(api, inputs);
+    if (newest !== undefined) await startUndeclared(api, newest);
+  });
+}
+
 async function awaitEdited(
   session: Session,
   inputs: ReleaseCheckInputs,
   isFirst: boolean,
 ): Promise<NewPods> {
-  const { kubeconfig, isChart, isTakenOver } = inputs;
+  const { release, kubeconfig, isChart, isTakenOver } = inputs;
+  // A move has stopped it, and runs Pulumi itself.
+  if (inheritedHolder(release) !== undefined) await startChart(inputs);
   const hasBeenReady = isChart
     ? isTakenOver
     : isFirst && (await withApi(kubeconfig, (api) => repeatsDeployed(api, inputs)));
@@ -54,11 +66,7 @@ async function awaitEdited(
 }
 
 async function awaitUpgraded(session: Session, inputs: ReleaseCheckInputs): Promise<NewPods> {
-  if (inputs.isChart)
-    await withApi(inputs.kubeconfig, async (api) => {
-      const newest = await newestRevision(api, inputs);
-      if (newest !== undefined) await startUndeclared(api, newest);
-    });
+  await startChart(inputs);
   return awaitPods(session, inputs, false).catch((error: unknown) => {
     if (!(error instanceof NotReadyError) || error.isWorking) throw error;
     throw new Error(`${error.message}\n${rollbackAdvice(inputs.release, inputs.upgrade)}`);
