@@ -1,7 +1,7 @@
 import type { Layer, PreparationOf } from "../../layer";
 import { planDns, planPeerDns } from "./plan";
 import { renderDnsFiles } from "./render";
-import { renderPeerDnsFiles } from "./render-peers";
+import { peerDnsUnitName, renderPeerDnsFiles } from "./render-peers";
 import { dnsSection } from "./schema";
 import { dnsFindings, dnsListeners } from "./validate";
 
@@ -14,6 +14,7 @@ const prepareDns: PreparationOf = (site, host) => {
     // The package "dnsmasq" would start a server on all addresses, and make it the host's resolver.
     packages: ["dnsmasq-base", ...(forPeers ? ["nftables"] : [])],
     privatePorts: [53],
+    ...(forPeers && { ruleUnits: [peerDnsUnitName] }),
     files: {
       ...renderDnsFiles(plan, server),
       ...(forPeers && renderPeerDnsFiles(forPeers, server)),

@@ -6,7 +6,7 @@ import type { ManagedHost } from "../../host/managed-host";
 import type { Mesh } from "../../mesh/mesh";
 import { planDns, planPeerDns } from "./plan";
 import { dnsPaths, renderDnsFiles, renderDnsUnit } from "./render";
-import { peerDnsPaths, peerDnsUnit, renderPeerDnsFiles } from "./render-peers";
+import { peerDnsPaths, peerDnsUnit, peerDnsUnitName, renderPeerDnsFiles } from "./render-peers";
 
 export interface NameServersArgs {
   /** A site with a `dns` section. */
@@ -76,7 +76,7 @@ export class NameServers extends pulumi.ComponentResource {
           configuration: sha256(files[peerDnsPaths.configuration]!),
           rules: sha256(files[peerDnsPaths.rules]!),
         };
-        const unit = { unit: "croft-dns-peers.service", unitText: peerDnsUnit };
+        const unit = { unit: peerDnsUnitName, unitText: peerDnsUnit };
         before = [
           new Service(
             `${name}-${server.name}.peers`,

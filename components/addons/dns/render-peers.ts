@@ -8,6 +8,8 @@ export const peerDnsPaths = {
   rules: "/etc/croft/dns/peers.nft",
 } as const;
 
+export const peerDnsUnitName = "croft-dns-peers.service";
+
 const table = "inet croft_dns";
 
 /**

@@ -192,6 +192,12 @@ test("a peer outside opens the private app by its name, through the rented serve
   expect(await site.on("workstation", `node -e '${ask}'`)).toBe(`${node}\n`);
 });
 
+test("it still does after the rules of a DNS server were flushed", async () => {
+  await site.on("gate", "nft flush ruleset");
+  await expect.poll(() => site.on("gate", "nft list tables"), patiently).toContain("croft_dns");
+  await expectHomeFromPhone();
+});
+
 test("with `mesh.endpoint`, dynamic DNS names the router, and the peer gets in through that alone", async () => {
   const endpoint = "router.home.test";
   const dynamicDns = await provider.start();
