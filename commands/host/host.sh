@@ -3,6 +3,7 @@
 . ../../components/addons/builds/live/builder.sh
 . ../../components/data/volumes/live/folders.sh
 . ../../components/data/volumes/sizes/sizes.sh
+. ../../components/kubernetes/live/pods/containers.sh
 
 # Prints the folder that gets Croft's marks and what it sets aside. That of a `path` is inside, since its parent may be on another disk.
 notes_folder() { if [ -n "$claim" ]; then echo "${folder%/*}"; else echo "$folder/$NOTES"; fi; }
@@ -104,8 +105,6 @@ complete_claims() {
 # The registry's group has another number on each machine.
 adopt_builds() { on_builder && make_folders; }
 
-cri() { crictl --config /dev/null --runtime-endpoint unix:///run/containerd/containerd.sock "$@"; }
-
 # A node that has outlived its cluster runs the old pods until it hears from the new one.
 await_no_containers() {
   while running=$(cri ps --quiet --label "io.kubernetes.pod.namespace=$namespace") || exit; [ -n "$running" ]; do sleep 1; done
@@ -123,7 +122,7 @@ retire_machine() {
   retire() { for unit; do ! systemctl cat "$unit" >/dev/null 2>&1 || systemctl -q disable --now "$unit"; done; }
   retire kubelet.service
   if systemctl -q is-active containerd.service; then
-    for container in $(cri ps --quiet); do cri stop --timeout 30 "$container" >/dev/null 2>&1 & done
+    for container in $(cri ps --quiet); do cri_stop 30 "$container" >/dev/null 2>&1 & done
     wait
     [ -z "$(cri ps --quiet)" ] || { echo "a container does not stop; reboot this machine" >&2; exit 1; }
   fi

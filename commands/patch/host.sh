@@ -22,7 +22,7 @@ stop_daemons() {
   systemctl stop croft-address.service
   systemctl stop kubelet.service
   # It has no data, and would wait a minute for its watchers.
-  for id in $(running kube-apiserver); do cri stop --timeout 5 "$id"; done
+  for id in $(running kube-apiserver); do cri_stop 5 "$id"; done
   end_writers
   systemctl stop 'ceph-*@mds.*' 'ceph-*@rgw.*' 'ceph-*@mgr.*'
   systemctl stop 'ceph-*@osd.*'

@@ -21,7 +21,7 @@ stop_control_plane() {
   progress "stopping the control plane"
   systemctl stop kubelet.service
   servers=$(running '(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)')
-  [ -z "$servers" ] || cri stop --timeout 30 $servers >/dev/null
+  [ -z "$servers" ] || cri_stop 30 $servers >/dev/null
   # Members that still had the newer data would carry on without this one.
   if [ -d /var/lib/etcd/member ]; then
     mkdir -p /var/lib/etcd.before-restore
@@ -56,7 +56,7 @@ start_cluster() {
   await_pod etcd is_ready
   systemctl stop kubelet.service
   servers=$(running '(etcd|kube-apiserver)')
-  cri stop --timeout 30 $servers >/dev/null
+  cri_stop 30 $servers >/dev/null
   put 0600 "$manifest" <"$tmp/etcd.yaml"
   progress "starting the cluster"
   systemctl start kubelet.service
@@ -77,7 +77,7 @@ restart_watchers() {
   stopping=
   for container in $containers; do
     cri inspect "$container" | grep -q /secrets/kubernetes.io/serviceaccount || continue
-    cri stop --timeout 30 "$container" >/dev/null &
+    cri_stop 30 "$container" >/dev/null &
     stopping="$stopping $!"
   done
   failed=0

@@ -6,7 +6,7 @@ stop_container() {
   grace=$(cri inspect --output go-template \
     --template '{{ index .status.annotations "io.kubernetes.pod.terminationGracePeriod" }}' "$1")
   [ "$grace" -gt 60 ] || grace=60
-  cri stop --timeout "$grace" "$1"
+  cri_stop "$grace" "$1"
 }
 
 end_writers() {

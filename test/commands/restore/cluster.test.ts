@@ -107,7 +107,7 @@ const node = (stop: string) => {
 
 // Broken by: leaving them running. They have seen later revisions than the snapshot has.
 test("once the cluster is back, what watches it restarts on every node", async () => {
-  const host = node('echo "stop $8" >>"$host/log"');
+  const host = node('echo "stop ${10}" >>"$host/log"');
   expect((await said(host, true, withWorker)).at(-1)).toBe("true");
   expect(host.text("log")!.split("\n").slice(-5, -1)).toEqual([
     "systemctl start kubelet.service ",

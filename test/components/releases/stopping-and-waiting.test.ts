@@ -68,7 +68,7 @@ describe("the stop timeout", () => {
 
   test("of each container sets how long `power off` waits for it", async () => {
     const crictl = `for id; do :; done
-      case $* in *" ps "*) echo 600 5 unknown ;; *" inspect "*) echo "$id" ;; *" stop "*) shift 5; echo "$*" >>"$host/stops" ;; esac`;
+      case $* in *" ps "*) echo 600 5 unknown ;; *" inspect "*) echo "$id" ;; *" stop "*) shift 7; echo "$*" >>"$host/stops" ;; esac`;
     const host = new StandInHost({ crictl, systemctl: ":", sync: ":" });
     await host.run(access("a"), {
       text: scriptFrom("components/addons/power/power.sh", "end_writers"),

@@ -202,7 +202,7 @@ test("the only etcd is damaged, and comes back from the last backup that has a s
   await on(
     "one",
     `export CONTAINER_RUNTIME_ENDPOINT=unix:///run/containerd/containerd.sock; systemctl stop kubelet
-    crictl stop --timeout 10 $(crictl ps -q --name '^(kube-apiserver|etcd)$')
+    crictl --timeout 60s stop --timeout 10 $(crictl ps -q --name '^(kube-apiserver|etcd)$')
     dd if=/dev/zero of=/var/lib/etcd/member/snap/db bs=4096 count=16 conv=notrunc status=none; systemctl start kubelet`,
   );
   expect(await night("one")).toBe("exit-code\n");

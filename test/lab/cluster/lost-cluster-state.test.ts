@@ -39,7 +39,7 @@ const etcd = (order: string) =>
 test("a control plane that has lost etcd's data", async () => {
   await site.on(
     "node2",
-    "rm -rf /var/lib/etcd/member; crictl stop $(crictl ps -q --name '^etcd$') >/dev/null; sleep 10",
+    "rm -rf /var/lib/etcd/member; crictl --timeout 60s stop $(crictl ps -q --name '^etcd$') >/dev/null; sleep 10",
   );
   expect((await lacks("node2"))?.fields).toContain("membership");
   await mended("node2");

@@ -176,7 +176,7 @@ suiteTest("the dead machine comes back, and reaches neither the mesh nor the bac
 suiteTest("an `up` that begins without the API applies everything", long, async () => {
   await site.machines.on(
     "spare",
-    "systemctl stop kubelet; crictl stop $(crictl ps -q --name '^kube-apiserver$')",
+    "systemctl stop kubelet; crictl --timeout 60s stop $(crictl ps -q --name '^kube-apiserver$')",
   );
   site.edit({ "releases.todo.page": { name: "todo", port: 8080 } });
   await site.user.type("npx croft up --yes", unlock);

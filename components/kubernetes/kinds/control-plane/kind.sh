@@ -192,7 +192,7 @@ rejoin_etcd() {
   # A kubelet that has etcd in crash-loop back-off, or that waits for an API server which waits for etcd, would not start
   # the new one for minutes. An API server that is started without etcd refuses connections.
   servers=$(running kube-apiserver)
-  [ -z "$servers" ] || cri stop --timeout 5 $servers >/dev/null
+  [ -z "$servers" ] || cri_stop 5 $servers >/dev/null
   systemctl restart kubelet.service
   if [ -d /var/lib/etcd/member ]; then
     rm -rf /var/lib/etcd.given-up

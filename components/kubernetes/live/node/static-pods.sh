@@ -27,7 +27,7 @@ restart_pod() {
   [ -n "$old" ] || return 0
   progress "restarting $1"
   condition=$(condition_of "$1")
-  cri stop --timeout 30 $old >/dev/null
+  cri_stop 30 $old >/dev/null
   await_pod "$1" $condition
 }
 

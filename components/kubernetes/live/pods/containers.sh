@@ -12,6 +12,10 @@ last_error() {
 # `cri ARGUMENTS`: runs crictl against containerd.
 cri() { crictl --config /dev/null --runtime-endpoint unix:///run/containerd/containerd.sock "$@"; }
 
+# `cri_stop SECONDS ID...`: stops containers, and kills them after that time. By default, crictl would fail two seconds later, which
+# a busy machine needs for the kill. An API server without its etcd has to be killed.
+cri_stop() { cri --timeout 60s stop --timeout "$@"; }
+
 # `running NAME`: prints the IDs of the running containers of that name.
 running() { cri ps --quiet --name "^$1$"; }
 

@@ -121,7 +121,7 @@ apply_mount() {
   done
   for id in $(lost_containers); do
     progress "restarting a container with a stale mount"
-    cri stop --timeout 30 "$id" >/dev/null || true
+    cri_stop 30 "$id" >/dev/null || true
   done
   systemctl start "$WATCHDOG_UNIT"
 }
