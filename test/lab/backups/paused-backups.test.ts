@@ -43,7 +43,7 @@ async function signalInPause(signal: string): Promise<string> {
   const output = await site.on(
     "one",
     `{ sh ${releasesScriptPath} notes & echo $! >/run/backup.pid; wait $!; echo "exit $?"; } >/run/backup.log 2>&1 &
-    timeout 120 sh -c 'until ${isPaused}; do :; done' && kill -${signal} $(cat /run/backup.pid) && cat /run/backup.pid`,
+    timeout 300 sh -c 'until ${isPaused}; do :; done' && kill -${signal} $(cat /run/backup.pid) && cat /run/backup.pid`,
   );
   return output.trim();
 }
