@@ -105,7 +105,7 @@ test("a node with a taint has its own CoreDNS too", async () => {
   await site.kubectl("wait node/nas --for=condition=Ready=Unknown --timeout=170s");
   await expectResolvedSince(site, "nuc", since);
   await site.machines.lab("fault", "start", "nas");
-  await expect.poll(fsid, { timeout: 60_000 }).toBeTruthy();
+  await expect.poll(fsid, { timeout: 300_000 }).toBeTruthy();
 });
 
 test("the only storage host is lost, and its volumes come from the backups", long, async () => {

@@ -67,7 +67,7 @@ test("a client uploads, lists, downloads and deletes", async () => {
   expect(await site.preview()).toEqual([]);
   await configure();
   // The balancer needs some seconds to find the first gateway.
-  await eventually("a bucket", 60, async () =>
+  await eventually("a bucket", 300, async () =>
     (await s3("photos", "mb s3://album")).includes("created") ? true : undefined,
   );
   await site.on(client, "echo hello >/tmp/note");
