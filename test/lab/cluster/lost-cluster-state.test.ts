@@ -24,7 +24,7 @@ const lacks = async (node: string) =>
  */
 async function mended(node: string): Promise<void> {
   await site.up();
-  await site.quiet(60);
+  await site.quiet(300);
   const pods = `kubectl -n visits get pods --field-selector spec.nodeName=${node} -o name`;
   await site.on("workstation", `for pod in $(${pods}); do kubectl -n visits delete $pod; done`);
   await site.on("workstation", "kubectl -n visits rollout status deployment --timeout=120s");

@@ -149,7 +149,7 @@ test("the preview warns before a full node gets its reservation", long, async ()
 test("the kubelet evicts an application that fills the node, and Traefik stays", long, async () => {
   const traefik = () =>
     kubectl(
-      "-n croft-web get pods --no-headers -o 'custom-columns=:.metadata.uid,:.spec.priorityClassName,:.status.phase,:.status.containerStatuses[0].restartCount'",
+      "-n croft-web get pods -l app.kubernetes.io/name=croft-web --no-headers -o 'custom-columns=:.metadata.uid,:.spec.priorityClassName,:.status.phase,:.status.containerStatuses[0].restartCount'",
     );
   const before = await traefik();
   expect(before).toMatch(/system-node-critical +Running/);

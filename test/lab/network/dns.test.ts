@@ -17,6 +17,8 @@ const before = readFileSync(inventory, "utf8");
 function withNames(): string {
   const document = parseDocument(before);
   document.set("dns", {});
+  // The asker's own policy admits nothing, and is to have no effect.
+  document.setIn(["kubernetes", "networkPolicies"], false);
   document.set("neighbours", { nas: { address: "10.77.0.5" } });
   document.set("web", {
     domain: "pages.internal",

@@ -13,7 +13,9 @@ import { LabSite } from "../support/site";
 
 const inventory = "stacks/small.yaml";
 const before = readFileSync(inventory, "utf8");
-const exposed = before.replace(/^( {2}machine:\n)/m, "$1    facing: internet\n");
+/** By default, a host at home has a firewall too, and a watchdog restores a deleted table. */
+const atHome = `${before}firewall: false\n`;
+const exposed = atHome.replace(/^( {2}machine:\n)/m, "$1    facing: internet\n");
 
 /** Listens on all addresses, on the API's port. Ends once it answers. */
 const LISTEN = `
@@ -28,14 +30,15 @@ const route = (verb: "replace" | "delete") =>
 let site: LabSite;
 let address: string;
 beforeAll(async () => {
+  writeFileSync(inventory, atHome);
   site = await LabSite.raise("small");
   address = (await site.on("one", 'set -- $SSH_CONNECTION; echo "$3"')).trim();
   await site.on("one", LISTEN);
   route("replace");
 });
 afterAll(async () => {
-  route("delete");
   writeFileSync(inventory, before);
+  route("delete");
   await site.lab("down");
 });
 
@@ -108,7 +111,7 @@ test("the firewall survives a reboot", async () => {
 });
 
 test("facing home again: the firewall is removed", async () => {
-  writeFileSync(inventory, before);
+  writeFileSync(inventory, atHome);
   await site.up();
   expect(
     await site.on(

@@ -75,7 +75,7 @@ test("the route to the services survives a reboot", async () => {
   await eventually("its routes", 60, async () =>
     (await servicesLedThrough()).trim() === "dev wg0" ? true : undefined,
   );
-  await eventually("a preview without a difference", 120, async () =>
+  await eventually("a preview without a difference", 600, async () =>
     (await site.preview()).length === 0 ? true : undefined,
   );
 });

@@ -205,12 +205,14 @@ async function expectPublished(): Promise<void> {
 
 test("without the protections, every way is open", async () => {
   declare(false);
-  const { code, output } = await site.tryUp();
+  const { code, output, remarks } = await site.tryUp();
   expect(code, output).toBe(0);
   // Writes the kubeconfig.
   await site.lab("env");
   await arrange();
-  expect(output).toContain("Deployment vault mounts the host path /var/log");
+  expect(remarks.map(({ text }) => text).join("\n")).toContain(
+    "Deployment vault mounts the host path /var/log",
+  );
   await expectPublished();
   await expectSideDoors("open");
   await expectConnections(site, nodes, "open");

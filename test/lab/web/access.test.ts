@@ -153,12 +153,14 @@ test("exactly what the output `exposure` lists is open from outside", async () =
   expect(status.layers["pages"]).toEqual({ state: "ok", summary: "6 of 6 web apps answering" });
 });
 
-test("a preview shows a change of the exposure, and warns of an app that is public without saying so", async () => {
+test("a preview shows a change of the exposure, and warns of an app that becomes public by `web.from`", async () => {
   onTestFinished(() => declare());
-  declare({ web: { from: undefined } });
+  declare({ web: { from: "internet" } });
   const text = await previewText("passes");
   expect(text).toMatch(/\+ https:\/\/photos\.apps\.test\/ *: \{/);
-  expect(text).toContain(`so https://photos.${domain}/ is open to the internet`);
+  expect(text).toContain(
+    `EXPOSES: publish https://photos.${domain}/ to the internet, without a login`,
+  );
 });
 
 test("a login without users, and a user without a password, are refused", async () => {

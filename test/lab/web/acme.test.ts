@@ -36,6 +36,8 @@ beforeAll(async () => {
   site = await LabSite.open();
   server = await AcmeServer.start("10.77.0.1", gate, folder);
   writeFileSync(inventory, withPage(server));
+  // Puts the start page's image into the mirror.
+  await site.lab("hosts");
   await site.up();
 });
 afterAll(async () => {

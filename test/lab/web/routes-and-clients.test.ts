@@ -124,6 +124,8 @@ test("a release adds a name of its own, and paths to another release's name", as
     "create web-paths.shop/ready",
     // Its key, request, certificate, Secret and Ingress.
     ...Array<string>(5).fill("create web-shop.lobby"),
+    // The start page lists the new routes.
+    "update web.start",
   ]);
   expect(await site.preview()).toEqual([]);
   expect(JSON.parse(await site.output("pages"))).toEqual({

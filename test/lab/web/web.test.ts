@@ -24,7 +24,8 @@ function withPages(service = "visits", facing = "home"): string {
   }
   document.set("web", { domain: "lab.internal", certificates: "own" });
   document.deleteIn(["releases", "visits", "expose"]);
-  document.setIn(["releases", "visits", "page"], { name: "visits", service, port: 80 });
+  const from = facing === "internet" && { from: "internet" };
+  document.setIn(["releases", "visits", "page"], { name: "visits", service, port: 80, ...from });
   document.setIn(["releases", "guests"], {
     namespace: "visits",
     chart: "charts/visits",
@@ -37,6 +38,9 @@ function withPages(service = "visits", facing = "home"): string {
 let site: LabSite;
 beforeAll(async () => {
   site = await LabSite.open();
+  writeFileSync(inventory, withPages());
+  // Puts the start page's image into the mirror.
+  await site.lab("hosts");
 });
 afterAll(async () => {
   rmSync(folder, { recursive: true });
@@ -71,9 +75,9 @@ const soon = (url: string, at: string) => expect.poll(() => ask(url, at), { time
 
 test("an ingress route whose chart has no such Service is refused, and the Services are named", async () => {
   writeFileSync(inventory, withPages("visit"));
-  const { code, output } = await site.tryUp();
+  const { code, remarks } = await site.tryUp();
   expect(code).not.toBe(0);
-  expect(output).toContain(
+  expect(remarks.map(({ text }) => text).join("\n")).toContain(
     "releases.visits.page.service: visit is not a Service of the release's chart, which has only visits",
   );
 });
@@ -166,8 +170,6 @@ test("a balancer that faces the internet forwards web traffic home, and nothing 
 
 test("without `web`, nothing of it is left, and plain HTTP is back", async () => {
   writeFileSync(inventory, before);
-  // As docs/recovery/troubleshooting.md says.
-  await site.on("gate", "nft delete table inet croft");
   await site.up();
   expect(await site.preview()).toEqual([]);
   const page = await site.output("page");
