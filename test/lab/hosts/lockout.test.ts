@@ -5,6 +5,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { beforeAll, expect, test } from "vitest";
+import { kind as firewallKind } from "#components/host/kinds/firewall/kind";
 import type { HostAccess } from "#provider/access";
 import { guardOfLogin } from "#provider/guard/guard";
 import { STORE } from "#provider/guard/revert";
@@ -50,6 +51,8 @@ beforeAll(async () => {
   ({ access } = host);
   byUser = { ...access, user: "croft" };
   workstation = await host.sh('set -- $SSH_CONNECTION; echo "$1"');
+  // The breakages begin without a firewall, or bring their own.
+  await firewallKind.delete(host.engine().session, { access, rules: "", atBoot: true });
   await host.engine().session.run(access, {
     text: `
       id croft >/dev/null 2>&1 || useradd --create-home --shell /bin/sh croft

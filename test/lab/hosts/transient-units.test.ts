@@ -12,7 +12,9 @@ beforeAll(async () => {
   host = await TestHost.raise();
 });
 
-const units = () => host.sh("systemctl list-units --plain --no-legend 'croft-*.service'");
+/** Without the firewall and its watchdog, which always run. */
+const units = () =>
+  host.sh("systemctl list-units --plain --no-legend 'croft-*.service' | grep -v ^croft-firewall");
 
 /** Starts work, and returns once it runs. */
 async function begin(engine: Engine, text: string, timeoutSeconds = 300): Promise<Begun> {
