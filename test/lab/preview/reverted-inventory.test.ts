@@ -33,7 +33,7 @@ afterAll(async () => {
 
 /**
  * Resources with their inputs in clear text, except for what a read keeps for the next one, and the
- * time of the run.
+ * number of Helm's revision, which only grows.
  */
 async function described(): Promise<unknown> {
   const kinds = await loadKinds();
@@ -44,7 +44,7 @@ async function described(): Promise<unknown> {
   };
   const notes = (type: string) =>
     Object.entries(kinds.get(type)?.onChange ?? {}).flatMap(([name, f]) =>
-      f === "kept" || name === "run" ? name : [],
+      f === "kept" || (type === "croft:releases:ReleaseCheck" && name === "revision") ? name : [],
     );
   const comparable = (type: string, inputs: Record<string, unknown> = {}) =>
     Object.entries(inputs).filter(([name]) => !notes(type).includes(name));

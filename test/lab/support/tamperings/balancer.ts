@@ -1,4 +1,5 @@
 import { row, type Tampering } from "../tampering";
+import { releaseCheck } from "./release-check";
 
 const configuration = "croft:loadbalancer:Configuration";
 const server = "croft:loadbalancer:Server";
@@ -16,7 +17,7 @@ export const balancerTamperings: readonly Tampering[] = [
     title: "the balancer stopped",
     host: "gate",
     command: "systemctl stop haproxy",
-    rows: [row("croft:host:Service", "balancer-gate", "active")],
+    rows: [row("croft:host:Service", "balancer-gate", "active"), releaseCheck],
     stops: haproxy,
     proof: { command: "systemctl is-active haproxy", prints: "active" },
   },
@@ -91,14 +92,14 @@ export const balancerTamperings: readonly Tampering[] = [
     title: "a balancer that a signal has stopped",
     host: "gate",
     command: "pkill -STOP -x haproxy",
-    rows: [row("croft:host:Service", "balancer-gate", "active")],
+    rows: [row("croft:host:Service", "balancer-gate", "active"), releaseCheck],
     alone: "nobody reaches the API through it",
   },
   {
     title: "a balancer's worker that a signal has stopped",
     host: "gate",
     command: "kill -STOP $(pgrep --newest -x haproxy)",
-    rows: [row(configuration, "balancer-gate", "loaded")],
+    rows: [row(configuration, "balancer-gate", "loaded"), releaseCheck],
     alone: "nobody reaches the API through it",
   },
   {

@@ -1,4 +1,5 @@
 import { fileOfUnit, row, type Tampering } from "../tampering";
+import { releaseCheck } from "./release-check";
 
 const wg0 = "croft:mesh:MeshInterface";
 
@@ -53,6 +54,7 @@ export const meshInterfaceTamperings: readonly Tampering[] = [
       // A route disappears with its interface.
       row("croft:mesh:MeshRoutes", "mesh-gate", "carriers[0]"),
       ...peersOfGate,
+      releaseCheck,
     ],
     alone: "every host is reached by it",
     proof: { command: "wg show wg0 peers | wc -l", prints: "4" },
@@ -61,7 +63,7 @@ export const meshInterfaceTamperings: readonly Tampering[] = [
     title: "an interface whose daemon a signal has stopped",
     host: "gate",
     command: "pkill -STOP -x wireguard-go",
-    rows: [row(wg0, "mesh-gate", "up"), ...peersOfGate],
+    rows: [row(wg0, "mesh-gate", "up"), ...peersOfGate, releaseCheck],
     alone: "every host is reached by it",
     proof: {
       command:
@@ -73,7 +75,7 @@ export const meshInterfaceTamperings: readonly Tampering[] = [
     title: "another private key in the running interface",
     host: "gate",
     command: "wg genkey | wg set wg0 private-key /dev/stdin",
-    rows: [row(wg0, "mesh-gate", "publicKey")],
+    rows: [row(wg0, "mesh-gate", "publicKey"), releaseCheck],
     alone: "every host is reached by it",
     proof: {
       command:

@@ -1,4 +1,5 @@
 import { row, type Tampering } from "../tampering";
+import { releaseCheck } from "./release-check";
 
 const routes = "croft:mesh:MeshRoutes";
 
@@ -37,7 +38,7 @@ export const meshRoutesTamperings: readonly Tampering[] = [
     title: "a rule that refuses networks around the mesh",
     host: "gate",
     command: "ip rule add to 10.66.0.0/16 prohibit",
-    rows: [row(routes, "mesh-gate", "exceptions[0]")],
+    rows: [row(routes, "mesh-gate", "exceptions[0]"), releaseCheck],
     alone: "every host is reached by it",
     proof: { command: "ip rule show | grep -c prohibit || true", prints: "0" },
   },
@@ -61,7 +62,7 @@ export const meshRoutesTamperings: readonly Tampering[] = [
     host: "gate",
     command:
       "ip route replace 10.66.0.0/24 dev wg0 metric 100 src $(ip route get 192.0.2.1 | sed -n 's/.* src \\([^ ]*\\).*/\\1/p')",
-    rows: [row(routes, "mesh-gate", "source")],
+    rows: [row(routes, "mesh-gate", "source"), releaseCheck],
     alone: "nobody answers to it, and every host is reached by it",
     proof: { command: "ip route show 10.66.0.0/24 | grep -c 'src 10.66.0.10 '", prints: "1" },
   },

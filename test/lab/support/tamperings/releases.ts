@@ -1,5 +1,6 @@
 import { gone, row, type Tampering } from "../tampering";
 import { haproxy } from "./balancer";
+import { releaseCheck } from "./release-check";
 
 const objects = "croft:releases:ReleaseObjects";
 const differences = (...of: readonly string[]) =>
@@ -17,7 +18,7 @@ export const releaseTamperings: readonly Tampering[] = [
     title: "a value of a release that nobody declared",
     host: "workstation",
     command: "helm upgrade visits charts/visits -n visits --reuse-values --set greeting=evil",
-    rows: [differences("values.greeting"), release("description")],
+    rows: [differences("values.greeting"), release("description"), releaseCheck],
     summary: "visits: values.greeting changes",
     inside: haproxy,
     proof: {
@@ -30,7 +31,7 @@ export const releaseTamperings: readonly Tampering[] = [
     host: "workstation",
     command:
       "helm upgrade visits charts/visits -n visits --reuse-values --set global.chartDigest=evil",
-    rows: [release("description", "values.global.chartDigest")],
+    rows: [release("description", "values.global.chartDigest"), releaseCheck],
     inside: haproxy,
   },
   {
@@ -41,6 +42,7 @@ export const releaseTamperings: readonly Tampering[] = [
     rows: [
       row(objects, "releases-visits", "differences.revision", 'versions["values.image"]'),
       release("description"),
+      releaseCheck,
     ],
     inside: haproxy,
     proof: {
@@ -56,6 +58,7 @@ export const releaseTamperings: readonly Tampering[] = [
     rows: [
       gone(objects, "releases-visits"),
       gone("kubernetes:helm.sh/v3:Release", "releases-visits"),
+      releaseCheck,
     ],
     inside: haproxy,
     alone: "the page has no servers meanwhile",
@@ -64,7 +67,11 @@ export const releaseTamperings: readonly Tampering[] = [
     title: "a release uninstalled, with its history kept",
     host: "workstation",
     command: "helm uninstall visits -n visits --keep-history",
-    rows: [row(objects, "releases-visits", "differences.revision"), release("description")],
+    rows: [
+      row(objects, "releases-visits", "differences.revision"),
+      release("description"),
+      releaseCheck,
+    ],
     inside: haproxy,
     alone: "the page has no servers meanwhile",
     proof: { command: "helm status visits -n visits | grep ^STATUS", prints: "STATUS: deployed" },
@@ -76,7 +83,11 @@ export const releaseTamperings: readonly Tampering[] = [
       "helm upgrade visits charts/visits -n visits --reuse-values --set greeting=evil --wait & helm=$!; " +
       "until kubectl -n visits get secret -l owner=helm,status=pending-upgrade -o name | grep -q .; do sleep 0.1; done; " +
       "kill -9 $helm; wait $helm || true",
-    rows: [row(objects, "releases-visits", "differences.revision"), release("description")],
+    rows: [
+      row(objects, "releases-visits", "differences.revision"),
+      release("description"),
+      releaseCheck,
+    ],
     inside: haproxy,
     alone: "an unfinished revision hides what else has become of its release",
     proof: {
@@ -94,6 +105,7 @@ export const releaseTamperings: readonly Tampering[] = [
     rows: [
       differences("Service visits/visits spec.ports[http].port", "values.greeting"),
       release("description"),
+      releaseCheck,
     ],
     inside: haproxy,
   },

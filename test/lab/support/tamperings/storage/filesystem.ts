@@ -1,11 +1,11 @@
 import { gone, row, type Tampering } from "../../tampering";
 import { ceph, everyMount, mount } from "./ceph";
 
-/** Turns the image of the site's web app into a separate pod. */
 /** Runs a command that finds the bare mount point at /mnt/home. */
 const belowMount = (command: string) =>
   `unshare --mount sh -c 'mount --bind /srv /mnt && ${command}'`;
 
+/** Turns the image of the site's web app into a separate pod. */
 const holder = {
   spec: {
     nodeName: "node3",
