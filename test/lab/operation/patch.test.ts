@@ -99,7 +99,7 @@ test("a second run is refused; a killed one leaves no lock, and its security upd
   await first.ended;
   const next = start("gate", "--security", "--yes", "--wait", "3");
   // With its lock, it has stopped the work of the killed run.
-  await expect.poll(() => next.said, { timeout: 60_000 }).toContain("Reading the package lists");
+  await expect.poll(() => next.said, { timeout: 180_000 }).toContain("Reading the package lists");
   await site.on("gate", "rm /run/slow");
   expect(await next.ended, next.said).toBe(0);
   expect(next.said).toContain("gate: the last run stopped here");

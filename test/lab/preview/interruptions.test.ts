@@ -75,7 +75,7 @@ test.each(breaks)("$title: one clear error, and then a run that completes", asyn
   const { code, output } = await site.tryUp().finally(breakage.mend);
   expect(code).not.toBe(0);
   expect(output).toMatch(breakage.error);
-  expect(output).not.toMatch(/\bat .*\.js:\d+/);
+  expect(output).not.toMatch(/\bat .*\.c?js:\d+/);
   await site.up();
   expect(await site.preview()).toEqual([]);
 });

@@ -104,11 +104,13 @@ async function recreateHosts(): Promise<void> {
 
 /**
  * Temporary files of interrupted writes, unfinished packages, and units that a dead run has left.
+ * The firewall's two units belong to the site.
  */
 const HALF_DONE = `
 find / /var -xdev -name '.*.croft' 2>/dev/null
 dpkg --audit
-systemctl list-units --plain --no-legend 'croft-*'`;
+systemctl list-units --plain --no-legend 'croft-*' |
+  sed -E '/^croft-firewall(-watchdog)?[.]service +loaded +active /d'`;
 
 async function completes(): Promise<void> {
   await site.up();

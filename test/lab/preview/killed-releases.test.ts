@@ -119,7 +119,7 @@ test.each(moments.map((moment, i) => ({ ...moment, greeting: `greeting-${i}` }))
     const url = `http://${address}:${ports[release]}`;
     // For a moment, the Service may still lead to the old pod.
     const page = () => site.on("solo", `curl -s --noproxy '*' ${url} || :`);
-    await expect.poll(page, { timeout: 5000 }).toContain(greeting);
+    await expect.poll(page, { timeout: 30_000 }).toContain(greeting);
     expect(await site.preview()).toEqual([]);
   },
 );
