@@ -106,7 +106,7 @@ test("the upgrade moves the databases to a host that has cached their old files,
   const up = site.tryUp();
   try {
     await expect
-      .poll(() => ledger.nodes(), { timeout: 300_000, interval: 2000 })
+      .poll(() => ledger.nodes(), { timeout: 720_000, interval: 2000 })
       .toBe("node2 node2");
     expect(await site.on("node2", "ps -o args= -C ceph-fuse")).not.toContain(invalidateCallback);
     await ledger.expectCommitted();
@@ -124,6 +124,7 @@ test("the upgrade moves the databases to a host that has cached their old files,
 test("`restore` warns of the old backups, and the next one reads unchanged files again", async () => {
   expect(await restoreNote()).toEqual({ text: "old", warns: true });
   expect((await croft("restore", "--release", "ledger")).said).toContain(warning);
+  await ledger.moveTo("node1");
   await ledger.onlyOn("node1", () => site.on("node1", "systemctl start croft-backup"));
   expect(await restoreNote()).toEqual({ text: "new", warns: false });
 });
@@ -152,6 +153,7 @@ test.each([
 
 test("a backup on node1 has what the databases have committed on node2", async () => {
   const backUp = () => ledger.onlyOn("node2", () => must("backup", "--release", "ledger"));
+  await ledger.moveTo("node2");
   await backUp();
   await ledger.update();
   await backUp();

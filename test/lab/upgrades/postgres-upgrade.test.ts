@@ -102,6 +102,7 @@ test("without backups and on a `path`: too little space is refused, and the owne
     host: "one",
     user: 999,
     volumes: { "/var/lib/postgresql/data": { path: "/srv/small" } },
+    allow: ["no-backup"],
   };
   declare({ feeds, small });
   await site.up();
