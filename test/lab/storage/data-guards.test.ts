@@ -172,6 +172,8 @@ test("a pod waits for a disk that /etc/fstab lists, and preview and status say s
   await onNode("mount /mnt/usb");
   await up;
   expect(await onNode("cat /mnt/usb/recordings/film")).toBe("film\n");
+  // With backups, a writable path is covered by default.
+  data.edit((document) => document.delete("backups"));
   const { notes, problems } = await statusOf(data.site);
   expect(problems.filter((problem) => problem.startsWith("camera"))).toEqual([]);
   expect(notes).toContainEqual(
