@@ -28,7 +28,6 @@ beforeAll(() =>
   site.create({
     images: [postgres, newerPostgres],
     build: folderWith(toyFiles("first")),
-    containerd: "2.3.8",
   }),
 );
 afterAll(() => site.remove());
@@ -134,7 +133,7 @@ test("a new volume is refused over a container's files, which its advice keeps",
   await inPod("memo", "dd if=/dev/urandom of=/data/history bs=1M count=25");
   const checksum = await inPod("memo", "sha256sum /data/history");
   expect(await croft("status || :")).toMatch(
-    /memo has written 2\d MiB to \/data, which no volume keeps/,
+    /memo has written 2\d MiB to \/data, which is not a volume/,
   );
 
   declare({ "/data": "1Gi" }, "nuc");
