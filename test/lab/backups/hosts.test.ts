@@ -17,8 +17,8 @@ const passphrase = "correct horse battery staple";
 function declare(backups?: object): void {
   const document = parseDocument(before);
   document.set("backups", backups);
-  // Every preview would warn that the site has not decided.
-  document.set("firewall", false);
+  // Only the hosts are backed up.
+  document.setIn(["releases", "visits", "allow"], ["no-backup"]);
   writeFileSync(inventory, backups === undefined ? before : document.toString());
 }
 
