@@ -22,7 +22,7 @@ beforeAll(async () => {
   await site.on("node1", "rm -rf /srv/home/volumes/cassandra");
   const document = parseDocument(before);
   document.setIn(["releases", "cql"], cassandraClients);
-  document.setIn(["releases", "cassandra"], cassandra);
+  document.setIn(["releases", "cassandra"], { ...cassandra, networkPolicy: { from: ["cql"] } });
   writeFileSync(inventory, document.toString());
   await site.lab("hosts");
   await site.up();

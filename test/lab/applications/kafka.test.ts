@@ -22,7 +22,7 @@ beforeAll(async () => {
   await site.on("node1", "rm -rf /srv/home/volumes/kafka");
   const document = parseDocument(before);
   document.setIn(["releases", "kcat"], kafkaClients);
-  document.setIn(["releases", "kafka"], kafka);
+  document.setIn(["releases", "kafka"], { ...kafka, networkPolicy: { from: ["kcat"] } });
   writeFileSync(inventory, document.toString());
   await site.lab("hosts");
   await site.up();
