@@ -119,9 +119,13 @@ test("`croft restart` waits for the release's Lease, and cures the other", async
   const lease = {
     apiVersion: "coordination.k8s.io/v1",
     kind: "Lease",
-    metadata: { name: "croft.release.app", labels: { [leaseLabel]: "app" } },
+    metadata: {
+      name: "croft.release.app",
+      labels: { [leaseLabel]: "app" },
+      annotations: { "croft.internal/operation": "backup" },
+    },
     spec: {
-      holderIdentity: "backup",
+      holderIdentity: "app/nightly",
       renewTime: now.replace("Z", "000Z"),
       leaseDurationSeconds: 40,
     },
