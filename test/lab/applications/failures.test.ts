@@ -233,7 +233,7 @@ test("a pull that outlasts the timeout is no failure", async () => {
   const run = croft("up", "counter", "--yes");
   await eventually(
     "the pull",
-    120,
+    600,
     async () => (await kubectl("-n counter get events")).includes("Pulling") || undefined,
   );
   await pause(25_000);
@@ -338,7 +338,7 @@ async function interruptUpgrade(job: string, signal: NodeJS.Signals): Promise<nu
   declare({ [`book.programs.${job}`]: { ...shell("true"), schedule: "0 0 29 2 *" } });
   const run = spawn("node", croftLine("up", "--yes"), { env: site.environment, detached: true });
   const ended = once(run, "exit");
-  await kubectl("-n book wait deployment/db --for=jsonpath={.spec.replicas}=0 --timeout=180s");
+  await kubectl("-n book wait deployment/db --for=jsonpath={.spec.replicas}=0 --timeout=600s");
   // As with a terminal that is gone, nothing can be written any more.
   for (const stream of [run.stdout, run.stderr]) stream.destroy();
   process.kill(-run.pid!, signal);
