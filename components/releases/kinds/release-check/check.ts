@@ -1,7 +1,9 @@
 import { inheritedHolder } from "#components/data/lifecycle/lease";
 import type { Named } from "#components/data/lifecycle/steps";
+import { SilentApiError } from "#components/kubernetes/live/api/api";
 import { withApi } from "#components/kubernetes/live/api/https";
 import type { Session } from "#provider/kind";
+import { poll } from "#provider/poll";
 import { listRevisions } from "#components/kubernetes/live/api/helm-records";
 import { containersOf, type Pod } from "#components/kubernetes/live/pods/pod";
 import { latestPods } from "../../diagnosis/diagnose";
@@ -19,6 +21,8 @@ import { hasPassed, markPassed } from "./passed";
 import type { ReleaseCheckInputs } from "./resource";
 import { awaitedObjects } from "../../readiness/rollout";
 
+const apiSeconds = 60;
+
 /**
  * Everything after Helm.
  * @param isFirst whether no check has waited for this release before
@@ -29,10 +33,8 @@ export async function checkRelease(
   inputs: ReleaseCheckInputs,
   isFirst: boolean,
 ): Promise<void> {
-  const { release, namespace, kubeconfig } = inputs;
-  const [record, [newest]] = await withApi(kubeconfig, (api) =>
-    Promise.all([readRecord(api, inputs), listRevisions(api, namespace, release)]),
-  );
+  const { kubeconfig } = inputs;
+  const [record, [newest]] = await readRecords(session, inputs);
   if (record === undefined && newest !== undefined && hasPassed(newest)) return;
   if (record === undefined)
     await checkEdit(session, inputs, await awaitEdited(session, inputs, isFirst));
@@ -40,6 +42,21 @@ export async function checkRelease(
   // Last, since the state keeps the former inputs of a failed check, and so would not tell that an
   // undone edit needs one.
   if (newest !== undefined) await withApi(kubeconfig, (api) => markPassed(api, newest));
+}
+
+/** Waits for the API, since this run may have just repaired the way to it. */
+async function readRecords(session: Session, inputs: ReleaseCheckInputs) {
+  const { release, namespace, kubeconfig } = inputs;
+  const read = () =>
+    withApi(kubeconfig, (api) =>
+      Promise.all([readRecord(api, inputs), listRevisions(api, namespace, release)]),
+    );
+  const attempt = () =>
+    read().catch((error: unknown) => {
+      if (error instanceof SilentApiError) return undefined;
+      throw error;
+    });
+  return (await poll(session, apiSeconds, attempt, 2)) ?? read();
 }
 
 /** Starts what Helm has left stopped. This run must have the release's Lease. */
