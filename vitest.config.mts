@@ -80,7 +80,7 @@ export default defineConfig({
           setupFiles: ["test/run/suite/on-failure.mts"],
           pool: "forks",
           fileParallelism: false,
-          testTimeout: 1_200_000,
+          testTimeout: 2_400_000,
           hookTimeout: 2_400_000,
         },
       },

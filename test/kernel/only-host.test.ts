@@ -83,6 +83,10 @@ test("a web app with MariaDB runs under AppArmor, and within its memory limit", 
 
 test("the nightly backup has the host and the release", async () => {
   await machine.sh("systemctl start croft-backup || { journalctl -u croft-backup -n 30; false; }");
+  // Through the freezer of cgroup v2.
+  expect(await machine.sh("journalctl -u croft-backup -o cat")).toContain(
+    "book is backed up, without a stop; it was paused for",
+  );
   expect(await user.type("npx croft restore")).toMatch(
     /nuc: 1 backup, .*\nrelease book: 1 backup, /,
   );

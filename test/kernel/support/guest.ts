@@ -16,7 +16,8 @@ const inventory = inventoryOf(
   stack,
   { ...storageHosts, node1: ["control-plane", "worker", "storage"] },
   {
-    kubernetes,
+    // The lab has the policies' enforcer only for the control plane's processor.
+    kubernetes: { ...kubernetes, networkPolicies: false },
     storage: storageOf(stack),
     releases: { visits: { namespace: "visits", chart: "charts/visits", values: { replicas: 1 } } },
   },

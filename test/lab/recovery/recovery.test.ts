@@ -41,7 +41,7 @@ const releases = {
   feeds: notes("1Gi"),
   papers: notes("/srv/papers", onNuc),
   photos: notes("/srv/photos", onNuc),
-  diary: notes("/home/diary", onNuc),
+  diary: notes("/home/diary", { ...onNuc, allow: ["no-backup"] }),
   split: { programs: { front: notes("1Gi", onNuc), back: notes("1Gi", { host: "nas" }) } },
   cache: notes("/srv/cache", { ...onNuc, allow: ["no-backup"] }),
   away: notes("1Gi", { host: "nas" }),

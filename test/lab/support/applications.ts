@@ -54,6 +54,7 @@ export const guestbook = {
 export const kafka = {
   namespace: "kafka",
   chart: "charts/kafka",
+  timeout: "15m",
   values: {
     image: applicationRecipes.kafka.image,
     heap: "256m",

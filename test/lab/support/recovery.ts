@@ -219,7 +219,8 @@ export class RecoverySite {
   private useLabCeph(): void {
     const overlay = readFileSync(this.machines.environment["CROFT_OVERLAY"]!, "utf8");
     const version = parseDocument(overlay).getIn(["storage", "version"]);
-    if (version !== undefined) this.edit({ "storage.version": version });
+    const hasCeph = parseDocument(this.user.read("datacentre/stacks/home.yaml")).has("storage");
+    if (hasCeph && version !== undefined) this.edit({ "storage.version": version });
   }
 
   async firstUp(): Promise<string> {

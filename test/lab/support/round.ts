@@ -2,6 +2,7 @@ import { expect } from "vitest";
 import type { LabSite } from "./site";
 import { lineOf, type Remark, type Step } from "./steps";
 import type { Row, Tampering } from "./tampering";
+import { releaseCheck } from "./tamperings/release-check";
 
 /** Long enough for an update to start waiting. */
 const beforeHealingMilliseconds = 15_000;
@@ -26,14 +27,14 @@ export async function playRound(site: LabSite, round: readonly Tampering[]): Pro
 
 async function judge(site: LabSite, round: readonly Tampering[]): Promise<void> {
   const { steps, remarks } = await site.previewWithRemarks();
-  expect(steps.map(lineOf)).toEqual(expectedSteps(round));
+  expect(linesOf(steps)).toEqual(expectedSteps(round));
   expect(origins(remarks)).toEqual(expectedOrigins(round));
   expect(remarks.filter(isSummary).flatMap(({ text }) => text.split("\n"))).toEqual(
     expect.arrayContaining(round.flatMap(({ summary }) => summary ?? [])),
   );
   const [first] = round;
   if (first?.refused !== undefined) await leaveAlone(site, first, first.refused);
-  else expect((await repair(site, first)).map(lineOf)).toEqual(steps.map(lineOf));
+  else expect(linesOf(await repair(site, first))).toEqual(linesOf(steps));
   expect((await site.preview()).map(lineOf)).toEqual([]);
   for (const { title, host, proof } of round) {
     if (proof === undefined) continue;
@@ -77,6 +78,10 @@ async function leaveAlone(
 const rowsOf = (round: readonly Tampering[]): Row[] => round.flatMap(({ rows }) => [...rows]);
 const key = ({ kind, name }: { readonly kind: string; readonly name: string }) => `${kind} ${name}`;
 
+/** A check's fields depend on Helm's next revision, which a preview does not know. */
+const linesOf = (steps: readonly Step[]) =>
+  steps.map((step) => lineOf(step.kind === releaseCheck.kind ? { ...step, fields: [] } : step));
+
 function expectedSteps(round: readonly Tampering[]): string[] {
   return rowsOf(round)
     .map(({ op = "update", ...row }) => ({ ...row, op, fields: [...row.fields].sort() }))
@@ -115,7 +120,7 @@ function origins(remarks: readonly Remark[]): string[] {
 
 function expectedOrigins(round: readonly Tampering[]): string[] {
   return rowsOf(round)
-    .filter(({ kind }) => kind.startsWith("croft:"))
+    .filter(({ kind }) => kind.startsWith("croft:") && kind !== releaseCheck.kind)
     .map((row) => {
       const fields = [...row.fields].sort().join(", ");
       return `${key(row)}: ${row.op === "create" ? "missing on the machine" : `the machine has drifted: ${fields}`}`;

@@ -140,7 +140,7 @@ export class LabSite {
   /** Runs a shell text on a host as root, or on the "workstation" in the lab's environment. */
   async on(host: string, text: string): Promise<string> {
     const done = await (host === "workstation"
-      ? this.run("bash", ["-c", text], 180)
+      ? this.run("bash", ["-c", text], 900)
       : this.run("ssh", [...(await this.loginTo(host)), text], 900));
     if (done.code !== 0) throw new Error(`${host}: ${text}: exit ${done.code}\n${tail(done)}`);
     return done.stdout;

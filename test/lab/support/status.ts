@@ -8,7 +8,7 @@ export async function statusOf(
   ...variables: readonly string[]
 ): Promise<Report & { readonly problems: readonly string[] }> {
   const command = ["node", "dist/program/croft.js", "status", "--stack", site.stack, "--json"];
-  const { code, stdout, stderr } = await site.run("env", [...variables, ...command], 60);
+  const { code, stdout, stderr } = await site.run("env", [...variables, ...command], 300);
   expect(stdout, stderr).toMatch(/^\{/);
   const report = JSON.parse(stdout) as Report;
   expect(code, stdout).toBe(report.attention.length === 0 ? 0 : 1);

@@ -39,8 +39,9 @@ globalThis.fetch = async (resource, init) => {
   return new Response(lines.join(""), { status: lines.length > 0 ? 200 : 404 });
 };
 
-async function pulumiFile(href: string): Promise<Response> {
-  const { url } = (await import("#artifacts/pulumi-release")).pulumiRelease("linux", "x64");
+function pulumiFile(href: string): Response {
+  // A released Croft asks for an earlier version.
+  const archive = `pulumi-${/\/download\/(v[\d.]+)\//.exec(href)![1]}-linux-x64.tar.gz`;
   const args = [
     "-c",
     "-I",
@@ -55,8 +56,8 @@ async function pulumiFile(href: string): Promise<Response> {
     maxBuffer: 1 << 30,
   });
   return new Response(
-    href === url
+    basename(href) === archive
       ? pulumiArchive
-      : `${createHash("sha256").update(pulumiArchive).digest("hex")}  ${basename(url)}\n`,
+      : `${createHash("sha256").update(pulumiArchive).digest("hex")}  ${archive}\n`,
   );
 }
