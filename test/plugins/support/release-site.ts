@@ -186,7 +186,7 @@ export class ReleaseSite {
 
   /** What a preview would show. */
   async seen(more: Partial<ReleaseObjectsInputs> = {}): Promise<Record<string, string> | string> {
-    const declared = { ...this.inputs, ...more };
+    const declared = { takenOverAs: "", ...this.inputs, ...more };
     const live = await kind.read(new FakeSession({}), declared);
     if (live === undefined) return "gone";
     const { differences, comparison } = live.inputs;

@@ -54,10 +54,13 @@ export class SimulatedBorg {
       return printing({
         archives: [{ comment: archive.comment, stats: { nfiles: files.length, original_size: 0 } }],
       });
-    if (action === "list" && option("--format").includes("{bpath"))
-      return printing(
-        "drwx------\t1\t0\t0\t2026-01-01T00:00:00\t2026-01-01T00:00:00\t'd'\t''\thealthy",
-      );
+    if (action === "list" && option("--format").includes("{bpath")) {
+      const root = args.find((argument) => argument.startsWith("pp:"))!.slice("pp:".length);
+      const entries = files
+        .filter(([path]) => dirname(path) === root)
+        .map(([path, text]) => entryLine("-rw-------", text.length, path));
+      return printing([entryLine("drwx------", 0, root), ...entries].join("\n"));
+    }
     if (action === "list") {
       const lines = files.flatMap(([path, text]) =>
         option("--format").startsWith("{type}")
@@ -67,13 +70,21 @@ export class SimulatedBorg {
       return printing([...new Set(lines)].join("\n"));
     }
     if (action === "rename") archive.name = rest[0]!;
-    else
-      for (const [path, text] of files.filter(([path]) =>
-        readFileSync(option("--patterns-from"), "utf8").includes(`pp:${dirname(path)}\n`),
-      )) {
-        mkdirSync(join(folder, "data"), { recursive: true });
-        writeFileSync(join(folder, path.slice(path.indexOf("/"))), text);
-      }
+    else extract(files, readFileSync(option("--patterns-from"), "utf8"), folder);
     return "";
   }
+}
+
+const time = "2026-01-01T00:00:00";
+
+/** In the format of croft_lifecycle/listing.py. */
+const entryLine = (mode: string, size: number, path: string) =>
+  [mode, size, 0, 0, time, time, `'${path}'`, "''", "healthy"].join("\t");
+
+/** A pattern names a whole folder, or one entry of it when an interrupted restore continues. */
+function extract(files: readonly [string, string][], patterns: string, folder: string): void {
+  mkdirSync(join(folder, "data"), { recursive: true });
+  for (const [path, text] of files)
+    if ([`pp:${dirname(path)}\n`, `pf:${path}\n`].some((pattern) => patterns.includes(pattern)))
+      writeFileSync(join(folder, path.slice(path.indexOf("/"))), text);
 }
