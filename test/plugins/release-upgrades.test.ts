@@ -25,7 +25,7 @@ describe.runIf(has("controlPlane"))("a release whose version changes", () => {
     const live = await kind.read(session, older as never);
     expect([live?.inputs.versions, live?.outputs]).toEqual([
       site.inputs.versions,
-      { description: "Croft" },
+      { description: "Croft", takenOverAs: "" },
     ]);
     expect((await live?.inspect?.(site.inputs))?.details).toEqual([]);
     expect((await live?.inspect?.(next()))?.details).toEqual(["hi: chart 1.0.0 -> 2.0.0"]);
@@ -38,6 +38,7 @@ describe.runIf(has("controlPlane"))("a release whose version changes", () => {
     // The description of the read, which a preview has planned. The version itself makes Helm run.
     expect(await kind.update(session, site.inputs, next(), ["versions"])).toEqual({
       description: "Croft",
+      takenOverAs: "",
     });
     expect(Object.keys(await site.seen())).toEqual(["Deployment web/hi spec.replicas"]);
     site.upgrade();
