@@ -60,7 +60,7 @@ const rowProgram = `
   const row = new ReleaseObjects("row", {
     cluster: "lab", release: "row", namespace: "greetings", kubeconfig, otherServers: [], serverName: "kubernetes.default.svc", values,
     confidential: false, chart: false, versions: { "chart.version": "1.0.0" },
-    upgrade: { stack: "trial", backupHost: false, warns: false, paths: [], webApps: [], members: [], workers: [] },
+    upgrade: { stack: "trial", backupHost: false, warns: false, paths: [], webApps: [], members: [], workers: [], nodes: [] },
   });
   new kubernetes.helm.v3.Release("row", {
     name: "row", namespace: "greetings", createNamespace: true, chart: "./hello", values, description: row.description, timeout: 20,
