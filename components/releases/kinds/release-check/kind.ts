@@ -27,9 +27,9 @@ export const kind: Kind<ReleaseCheckInputs> = {
     upgrade: "silent",
     secrets: "silent",
   },
-  // With --continue-on-error, the engine checks these inputs after Helm has failed, and only then
-  // skips the step.
-  optional: ["revision", "secretsDigest"],
+  // With --continue-on-error, the engine checks these inputs after the release or one before it
+  // has failed, and only then skips the step.
+  optional: ["revision", "isTakenOver", "secretsDigest"],
   onlyChecks: true,
   id: ({ release }) => release,
   internal: ["versions", "revision", "unfinished", "secretsDigest"],
