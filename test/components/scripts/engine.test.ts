@@ -21,12 +21,12 @@ require("./dist/program/start");
 const { Files } = require("./dist/provider/kinds/files/resource");
 const { accessOf } = require("./dist/provider/access");
 const { layers } = require("./dist/components/layers");
-const { prepareScripts } = require("./dist/components/scripts/prepare");
+const { scriptsLayer } = require("./dist/components/scripts/layer");
 const { Scripts } = require("./dist/components/scripts/scripts");
 const site = require("./dist/inventory/load").loadSite(layers, { inventory: "stacks/t.yaml" });
 const hosts = {};
 for (const host of site.hosts) {
-  const files = { "/var/lib/other": "", ...prepareScripts(site, host).files };
+  const files = { "/var/lib/other": "", ...scriptsLayer.preparation(site, host).files };
   hosts[host.name] = { ready: [new Files(host.name, { access: accessOf(host), set: "host", files })] };
 }
 if (site.scripts) new Scripts("scripts", { site, hosts, prerequisites: [] });
