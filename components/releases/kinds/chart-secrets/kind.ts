@@ -15,7 +15,8 @@ export const kind: Kind<ChartSecretsInputs> = {
     revision: "update",
     unkept: "update",
   },
-  optional: ["location"],
+  // With --continue-on-error, the engine checks these inputs after Helm has failed.
+  optional: ["location", "revision"],
   onlyChecks: true,
   id: ({ release }) => release,
   describe: ({ op, inputs: { release }, drifted }) => ({
