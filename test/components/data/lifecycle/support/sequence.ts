@@ -69,7 +69,10 @@ export class Sequence {
    */
   private worked = this.cluster.images;
   private workedBefore = this.cluster.images;
-  /** The migrations that have begun since. */
+  /**
+   * What the migrations that have begun since would write. It differs from one start to the next,
+   * since a version that has worked in between has accepted the earlier damage.
+   */
   private attempts: string[] = [];
 
   constructor() {
@@ -80,9 +83,10 @@ export class Sequence {
     cluster.isReady = () => hasFolders() && !isBad();
     cluster.onStart = () => {
       const { migrate } = cluster.images;
+      const damage = `${migrate} at step ${this.log.length}`;
       if (![this.worked, this.workedBefore].some((images) => images.migrate === migrate))
-        this.attempts.push(migrate);
-      if (isBad() && hasFolders()) this.append(this.file("db", "damage"), migrate);
+        this.attempts.push(damage);
+      if (isBad() && hasFolders()) this.append(this.file("db", "damage"), damage);
     };
     site.intercept = (call) => {
       if (call.line[1] === "guard" && !hasFolders()) throw new Error("a move is unfinished");
