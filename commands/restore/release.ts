@@ -25,7 +25,7 @@ import {
   type Restored,
   unpack,
 } from "../../components/data/recovery/restore";
-import type { DataChange } from "../../components/data/recovery/unfinished";
+import type { DataChange } from "../../components/data/lifecycle/unfinished";
 import { refuseUnkeptInRelease } from "../../components/data/recovery/unkept";
 import { withLease } from "../../components/data/recovery/with-lease";
 import type { Release } from "../../components/releases/schema";

@@ -12,7 +12,7 @@ export interface Named {
 
 /**
  * Why a workload is stopped. Only a person's next command or `pulumi up` starts one that a command
- * has stopped. @see recovery/unfinished.ts
+ * has stopped. @see unfinished.ts
  */
 export type StopReason = "backup" | "upgrade" | "restart" | "command";
 

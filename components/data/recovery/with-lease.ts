@@ -9,7 +9,7 @@ import { readRecord, unfinishedRollback } from "../../releases/upgrade/record";
 import type { Release } from "../../releases/schema";
 import type { DataContext } from "../lifecycle/context";
 import { Operation, type OperationArgs } from "../lifecycle/operation";
-import { type DataChange, noteChange, requireRewritten } from "./unfinished";
+import { type DataChange, noteChange, requireRewritten } from "../lifecycle/unfinished";
 
 /** A release whose Lease a command has. */
 export class LeasedRelease {

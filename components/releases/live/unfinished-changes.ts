@@ -1,6 +1,6 @@
 import type { Reader } from "#provider/kind";
 import { inheritedHolder } from "../../data/lifecycle/lease";
-import { unfinishedChanges } from "../../data/recovery/unfinished";
+import { unfinishedChanges } from "../../data/lifecycle/unfinished";
 import type { UpgradePlan } from "../upgrade/inputs";
 
 /**

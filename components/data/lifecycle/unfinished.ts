@@ -9,7 +9,7 @@ import { isWithin } from "#inventory/validate/mounts";
 import { accessOf, type HostAccess } from "#provider/access";
 import type { Reader } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
-import type { DataContext } from "../lifecycle/context";
+import type { DataContext } from "./context";
 
 const notesFolder = "/var/lib/croft/unfinished";
 const script = shellScripts(__dirname, "unfinished.sh", { NOTES: notesFolder });
