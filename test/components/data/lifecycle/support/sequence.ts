@@ -3,7 +3,7 @@ import { expect } from "vitest";
 import { rows } from "#provider/text";
 import { SimulatedBorg } from "./simulated-borg";
 import { type Actor, type Call, frozen } from "./simulated-host";
-import { type Images, SimulatedSite } from "./simulated-site";
+import { type Declaration, type Images, SimulatedSite } from "./simulated-site";
 
 /**
  * In the order in which a user would run them again, each with about how many commands it runs, and
@@ -144,11 +144,18 @@ export class Sequence {
     const { site } = this;
     const [version, isLocal] = [++this.version, !site.installed.isLocal];
     const upgrade = (images: Partial<Images>) => (actor: Actor) => site.upgrade(images, actor);
+    // A user repeats a move with the same inventory, unless that was refused for its versions.
+    let declared: Declaration | undefined;
+    const move = (actor: Actor) =>
+      site.move((declared ??= { ...site.installed, isLocal }), actor).catch((error: unknown) => {
+        if (String(error).includes("also upgrades")) declared = undefined;
+        throw error;
+      });
     return {
       backup: (actor: Actor) => site.backUp(actor),
       restore: (actor: Actor) => site.restore(actor),
       rollback: (actor: Actor) => site.rollBack(actor),
-      move: (actor: Actor) => site.move({ ...site.installed, isLocal }, actor),
+      move,
       upgrade: upgrade({ db: `x.invalid/db:${version}`, migrate: `x.invalid/migrate:${version}` }),
       "bad migration": upgrade({ migrate: `x.invalid/migrate:bad${version}` }),
     }[operation];
