@@ -10,6 +10,7 @@ import { accessOf, type HostAccess } from "#provider/access";
 import type { Reader } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import type { DataContext } from "./context";
+import { runWatched } from "./watchdog";
 
 const notesFolder = "/var/lib/croft/unfinished";
 const script = shellScripts(__dirname, "unfinished.sh", { NOTES: notesFolder });
@@ -96,16 +97,19 @@ export async function noteChange(
   change: DataChange,
   context: DataContext,
 ): Promise<() => Promise<void>> {
-  const { site, session } = context;
   const paths = change.parts.map(({ path }) => path);
   const formerKeepers = await requireRewritten(release, paths, context);
-  const all = [...formerKeepers, ...keepersOf(site, change)];
+  const all = [...formerKeepers, ...keepersOf(context.site, change)];
   const keepers = [...new Map(all.map((access) => [access.host, access])).values()];
   const note = JSON.stringify({ command: change.command, paths } satisfies Note);
-  for (const access of keepers)
-    await session.run(access, { text: script("write_note"), vars: { release, note } });
-  return async () => {
+  const onKeepers = async (step: string) => {
+    const text = script(step);
     for (const access of keepers)
-      await session.run(access, { text: script("remove_note"), vars: { release } });
+      await runWatched(context, access, `writing to ${notesFolder}`, {
+        text,
+        vars: { release, note },
+      });
   };
+  await onKeepers("write_note");
+  return () => onKeepers("remove_note");
 }
