@@ -127,6 +127,8 @@ test("`dns` changes two hosts, one after another, and then CoreDNS", async () =>
   expect(changed).toEqual({
     "croft:host:Files gate": ["files"],
     "croft:host:Files node1": ["files"],
+    "croft:host:Service gate.firewall": ["unitText"],
+    "croft:host:Service node1.firewall": ["unitText"],
     "croft:host:Firewall gate": ["rules"],
     "croft:host:Firewall node1": ["rules"],
     "croft:host:Packages gate": ["packages"],
