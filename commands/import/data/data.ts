@@ -160,5 +160,10 @@ async function inspectTarget(place: Place, source: Source, context: SiteContext)
 
 async function copy(route: Route, context: SiteContext): Promise<void> {
   const { bytes, files } = await mirror(route, context);
+  const { host, folder } = route.to;
+  await runWatched(context, accessOf(host), "flushing the copy", {
+    text: 'sync -f "$folder"',
+    vars: { folder },
+  });
   context.say(`Copied ${files} ${files === 1 ? "file" : "files"} of ${size(bytes)}.`);
 }

@@ -32,12 +32,18 @@ interface FoundNote extends Note {
   readonly access: HostAccess;
 }
 
-/** A host that does not answer is reported by its own resources. */
-async function readNotes(reader: Reader, workers: readonly HostAccess[], release: string) {
+/** @param mustAnswer if not, a host that does not answer is left to its own resources to report */
+async function readNotes(
+  reader: Reader,
+  workers: readonly HostAccess[],
+  release: string,
+  mustAnswer = false,
+) {
   const ofWorkers = workers.map(async (access): Promise<FoundNote[]> => {
     if (access.offline === true) return [];
     const read = { text: script("read_note"), vars: { release } };
-    const answer = await reader.probe(access, read).catch(() => undefined);
+    const asking = reader.probe(access, read);
+    const answer = await (mustAnswer ? asking : asking.catch(() => undefined));
     const note = answer?.facts["note"];
     return note === undefined ? [] : [{ ...(JSON.parse(note) as Note), access }];
   });
@@ -53,13 +59,17 @@ function describe(release: string, notes: readonly FoundNote[]): string {
   );
 }
 
-/** Why a release must not start; empty if it may. */
+/**
+ * Why a release must not start; empty if it may.
+ * @param isStopped whether Croft has left it stopped, so that every host has to answer
+ */
 export async function unfinishedChanges(
   reader: Reader,
   workers: readonly HostAccess[],
   release: string,
+  isStopped: boolean,
 ): Promise<string[]> {
-  const notes = await readNotes(reader, workers, release);
+  const notes = await readNotes(reader, workers, release, isStopped);
   return notes.length === 0 ? [] : [describe(release, notes)];
 }
 

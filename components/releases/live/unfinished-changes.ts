@@ -10,8 +10,9 @@ import type { UpgradePlan } from "../upgrade/inputs";
 export async function halfWrittenRefusals(
   reader: Reader,
   { release, upgrade }: { readonly release: string; readonly upgrade: UpgradePlan },
+  isStopped = false,
 ): Promise<string[]> {
   if (inheritedHolder(release) !== undefined) return [];
   const workers = upgrade.nodes.map(({ access }) => access);
-  return unfinishedChanges(reader, workers, release);
+  return unfinishedChanges(reader, workers, release, isStopped);
 }

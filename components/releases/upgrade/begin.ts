@@ -108,8 +108,12 @@ export function refuseUnfinishedRollback(
 }
 
 /** The command that this run has waited for may have been killed. */
-async function refuseHalfWritten(session: Session, declared: Declared): Promise<void> {
-  const [refusal] = await halfWrittenRefusals(session, declared);
+async function refuseHalfWritten(
+  session: Session,
+  declared: Declared,
+  isStopped = false,
+): Promise<void> {
+  const [refusal] = await halfWrittenRefusals(session, declared, isStopped);
   if (refusal !== undefined) throw new Error(refusal);
 }
 
@@ -123,7 +127,7 @@ async function prepare(
   const before = await read();
   const progress = await noteAttempt(cluster, declared, before);
   refuseUnfinishedRollback(progress, declared);
-  await refuseHalfWritten(cluster.session, declared);
+  await refuseHalfWritten(cluster.session, declared, progress.isHeld);
   if (before !== undefined)
     await pull(cluster.session, declared, phaseOf(progress, before).versions);
   // A killed run may have left a server on the data that the repair starts another one on.

@@ -144,6 +144,18 @@ describe.runIf(has("borg", "python"))("operations on one release", { timeout: 24
       expect([cluster.state, await sh("find volumes/web/*/data -name later")]).toEqual(["2", ""]);
     });
 
+    test("a host that does not answer is not taken for one without a note", async () => {
+      const { site, cluster } = await killedRestore();
+      const actor = site.actor("upgrade");
+      const probe = actor.probe.bind(actor);
+      actor.probe = (access, script) =>
+        script.text.includes("read_note")
+          ? Promise.reject(new Error("node1 does not answer"))
+          : probe(access, script);
+      await expect(site.upgrade({}, actor)).rejects.toThrow("node1 does not answer");
+      expect(cluster.replicas).toBe(0);
+    });
+
     test("its owner may keep the data as they are", async () => {
       const { site, cluster, sh, removal } = await killedRestore();
       await sh(removal);
