@@ -26,8 +26,10 @@ import {
   unpack,
 } from "../../components/data/recovery/restore";
 import type { DataChange } from "../../components/data/lifecycle/unfinished";
+import { announceSharers, rewrite } from "../../components/data/recovery/rewrite";
 import { refuseUnkeptInRelease } from "../../components/data/recovery/unkept";
 import { withLease } from "../../components/data/recovery/with-lease";
+import { sharersOf } from "../../components/data/volumes/sharers";
 import type { Release } from "../../components/releases/schema";
 import { command } from "../../inventory/suggest";
 import { quote } from "../../provider/shell-file";
@@ -43,10 +45,13 @@ export interface RestorePlan {
   swap(unpacked: readonly Restored[]): Promise<void>;
 }
 
+const partsOf = (all: readonly Restored[]) =>
+  all.map(({ name, selected, host }) => ({ path: name + selected, host }));
+
 /** @param line the command that restores them */
 export const changeOf = (line: string, all: readonly Restored[]): DataChange => ({
   command: line,
-  parts: all.map(({ name, selected, host }) => ({ path: name + selected, host })),
+  parts: partsOf(all),
 });
 
 /**
@@ -144,6 +149,7 @@ async function planPart(
     `${path} goes back to ${backup.time}, and ${release.name} stops for a moment. Its other data stay as they are.`,
   );
   say(describe(restored));
+  await announceSharers(release, partsOf([restored]), context);
   return { all: [restored], swap: (unpacked) => exchange(unpacked, context) };
 }
 
@@ -215,13 +221,17 @@ export async function restoreRelease(args: ReleaseArgs, outer: SiteContext): Pro
 
       let restored = await unpack(all, context);
       if (!(await acceptsDamage(name, restored, args.yes, context))) return false;
-      const volumes = all.map((volume) => volume.name);
-      await leased.whileStopped(volumes, async () => {
-        restored = await catchUp(restored, context);
-        const part = path === undefined ? "" : ` ${quote(path)}`;
-        const options = `--release ${name}${part} --at "${backup.time}" --stack ${stack}`;
-        await leased.write(changeOf(command("restore", options), all), () => swap(restored));
-      });
+      const part = path === undefined ? "" : ` ${quote(path)}`;
+      const options = `--release ${name}${part} --at "${backup.time}" --stack ${stack}`;
+      const steps = {
+        change: changeOf(command("restore", options), all),
+        volumes: all.map((volume) => volume.name),
+        prepare: async () => {
+          restored = await catchUp(restored, context);
+        },
+        write: () => swap(restored),
+      };
+      await rewrite(leased, steps, context);
       const gaps = describeGaps(restored) ?? otherMajor;
       if (all.some(({ isNew }) => isNew)) {
         const but = gaps === undefined ? "" : `, but ${gaps}`;
@@ -271,8 +281,11 @@ async function announce(
       namespace,
     });
   refuseIncomplete(name, restored);
-  say(`${name} goes back to ${time}, and stops for a moment. Other releases keep running.`);
+  const isAlone = sharersOf(context.site, release, partsOf(restored)).length === 0;
+  const ofOthers = isAlone ? " Other releases keep running." : "";
+  say(`${name} goes back to ${time}, and stops for a moment.${ofOthers}`);
   for (const volume of restored) say(describe(volume));
+  await announceSharers(release, partsOf(restored), context);
   for (const name of others([...present, ...paths]))
     say(
       backup.volumes.some((volume) => volume.name === name)

@@ -8,6 +8,7 @@ import {
   type StoredBackup,
 } from "../../components/data/recovery/repositories";
 import { catchUp, newerFiles, unpack } from "../../components/data/recovery/restore";
+import { rewrite } from "../../components/data/recovery/rewrite";
 import { refuseUnkeptInRelease } from "../../components/data/recovery/unkept";
 import { type LeasedRelease, withLease } from "../../components/data/recovery/with-lease";
 import { SshApi } from "../../components/kubernetes/live/api/ssh";
@@ -148,23 +149,33 @@ async function restoreAndRevert(
   // By this, `pulumi up` knows whether the data are already those of the versions that it is given.
   const note = (restored: string) =>
     writeRecord(cluster, named, { from: versions, images, answered: [], restored });
-  await leased.whileStopped(
-    restored.map((volume) => volume.name),
-    async () => {
-      restored = await catchUp(restored, context);
-      if (restore === undefined) await leased.beginChange();
-      else
-        await leased.write(changeOf(repetition, restore.all), async () => {
-          await note(halfRestored);
-          await restore.swap(restored);
-        });
-      await note(backup.name);
-      const written = write(await restoredLayouts(release, running, versions, context));
-      if (written.length > 0) say(`Wrote ${written.join(" and ")}.`);
-      say(`Running \`pulumi up\` for ${name}.`);
-      await project.apply(release);
-    },
-  );
+  const revert = async () => {
+    await note(backup.name);
+    const written = write(await restoredLayouts(release, running, versions, context));
+    if (written.length > 0) say(`Wrote ${written.join(" and ")}.`);
+    say(`Running \`pulumi up\` for ${name}.`);
+    await project.apply(release);
+  };
+  if (restore === undefined)
+    await leased.whileStopped([], async () => {
+      await leased.beginChange();
+      await revert();
+    });
+  else {
+    const steps = {
+      change: changeOf(repetition, restore.all),
+      volumes: restored.map((volume) => volume.name),
+      prepare: async () => {
+        restored = await catchUp(restored, context);
+      },
+      write: async () => {
+        await note(halfRestored);
+        await restore.swap(restored);
+      },
+      beforeStart: revert,
+    };
+    await rewrite(leased, steps, context);
+  }
   await project.applyRoutes(release);
   await removeRecord(cluster, named);
   const problem = (await leased.awaitReady()) ?? describeGaps(restored);

@@ -1,5 +1,6 @@
 import { runWatched } from "#components/data/lifecycle/watchdog";
 import { requireWritable } from "#components/data/recovery/locations";
+import { announceSharers, rewrite } from "#components/data/recovery/rewrite";
 import { mirror, type Route, rsync } from "#components/data/recovery/rsync";
 import { refuseUnkeptInRelease } from "#components/data/recovery/unkept";
 import { type LeasedRelease, withLease } from "#components/data/recovery/with-lease";
@@ -110,6 +111,8 @@ async function importInto(
       );
     }
     say(`${from} has ${size(old.bytes)}, and goes to ${where}.`);
+    const parts = [{ path: name, host }];
+    await announceSharers(release, parts, context);
     const { overwritten, removed, first } = losses;
     if (first.length > 0) {
       say(`  Of the files there, ${overwritten} will be overwritten and ${removed} removed:`);
@@ -120,11 +123,10 @@ async function importInto(
     }
     const change = {
       command: command("import", `--data ${quote(from)} ${quote(to)} --stack ${stack}`),
-      parts: [{ path: name, host }],
+      parts,
     };
-    await leased.whileStopped(volume.kind === "claim" ? [name] : [], () =>
-      leased.write(change, () => copy(route, context)),
-    );
+    const volumes = volume.kind === "claim" ? [name] : [];
+    await rewrite(leased, { change, volumes, write: () => copy(route, context) }, context);
     // This is no failure, and gets little time, since the release may need the data of its other
     // volumes first.
     const problem = await leased.awaitReady(60);

@@ -3,12 +3,13 @@
  * of that, and no run starts the release. The note is not in the cluster, since an import may come
  * before there is one. It is lost together with the volumes of a dead node.
  */
-import { type Host, type Site, withRole } from "#inventory/site";
+import { type Site, withRole } from "#inventory/site";
 import { UsageError } from "#inventory/usage-error";
 import { isWithin } from "#inventory/validate/mounts";
 import { accessOf, type HostAccess } from "#provider/access";
 import type { Reader } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
+import type { VolumePart } from "../volumes/sharers";
 import type { DataContext } from "./context";
 import { runWatched } from "./watchdog";
 
@@ -19,8 +20,7 @@ const script = shellScripts(__dirname, "unfinished.sh", { NOTES: notesFolder });
 export interface DataChange {
   /** The command line that repeats it. */
   readonly command: string;
-  /** Each is a volume's name, or a folder or file in one, and the host that writes it. */
-  readonly parts: readonly { readonly path: string; readonly host: Host }[];
+  readonly parts: readonly VolumePart[];
 }
 
 interface Note {

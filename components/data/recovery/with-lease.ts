@@ -11,18 +11,28 @@ import type { DataContext } from "../lifecycle/context";
 import { Operation, type OperationArgs } from "../lifecycle/operation";
 import { type DataChange, noteChange, requireRewritten } from "../lifecycle/unfinished";
 
+interface Command {
+  readonly name: OperationArgs["name"];
+  readonly stack: string;
+}
+
 /** A release whose Lease a command has. */
 export class LeasedRelease {
+  private isHalfWritten: boolean;
+
   /**
    * @param operation undefined if there is no cluster yet, and so nothing to stop
-   * @param isHalfWritten whether an interrupted command has left it stopped
+   * @param wasStopped whether an earlier command has left it stopped
    */
   constructor(
+    readonly command: Command,
     readonly release: Release,
     private readonly operation: Operation | undefined,
     private readonly context: DataContext,
-    private isHalfWritten: boolean,
-  ) {}
+    readonly wasStopped: boolean,
+  ) {
+    this.isHalfWritten = wasStopped;
+  }
 
   /**
    * Call this before a change that leaves every volume whole at each moment. If the work fails
@@ -133,15 +143,16 @@ export class LeasedRelease {
  * @param work gets a context that changes no host once the Lease is lost
  */
 export async function withLease<Context extends DataContext, T>(
-  { name, stack }: { readonly name: OperationArgs["name"]; readonly stack: string },
+  command: Command,
   release: Release,
   context: Context,
   work: (leased: LeasedRelease, context: Context) => Promise<T>,
 ): Promise<T> {
+  const { name, stack } = command;
   const { site, session, say } = context;
   const access = await controlPlane(context);
   if (access === undefined)
-    return work(new LeasedRelease(release, undefined, context, false), context);
+    return work(new LeasedRelease(command, release, undefined, context, false), context);
   const named = { release: release.name, namespace: release.namespace };
   const operation = await Operation.begin({
     ...{ ...named, name, session, access, say },
@@ -160,7 +171,8 @@ export async function withLease<Context extends DataContext, T>(
     // What a killed backup has left must not stay stopped while this command prepares.
     if (reasons.length > 0 && !isHalfWritten) await operation.step("start", { reasons });
     const leasedContext = { ...context, session: operation.session };
-    return work(new LeasedRelease(release, operation, leasedContext, isHalfWritten), leasedContext);
+    const leased = new LeasedRelease(command, release, operation, leasedContext, isHalfWritten);
+    return work(leased, leasedContext);
   });
 }
 

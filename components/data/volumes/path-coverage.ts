@@ -14,7 +14,7 @@ import { volumesDirectory } from "./plan";
 import type { PathVolume } from "./model";
 
 /** A `path` that its release writes to, and that is an application's. */
-const holdsData = ({ name, mounts }: PathVolume) =>
+export const holdsData = ({ name, mounts }: PathVolume) =>
   !isSystemPath(name) && mounts.some(({ readOnly }) => !readOnly);
 
 const isInside = (inner: PathVolume, outer: PathVolume) =>

@@ -269,7 +269,9 @@ test("a path that several releases write is copied live, until it has a database
   const expectIndex = await fill("scanner", "/out/index/scans.sqlite", 1);
   expect(await must("backup", "--release", "papers")).toContain("paused");
   await inPod("scanner", "echo damaged >/out/index/scans.sqlite");
-  await must("restore", "--release", "papers", "/srv/papers", "--yes");
+  const said = await must("restore", "--release", "papers", "/srv/papers", "--yes");
+  expect(said).toMatch(/scanner stops too[^]*scanner is stopped[^]*scanner starts again/);
+  await site.on("workstation", "kubectl -n scanner rollout status deployment/scanner");
   await expectIndex();
 
   const pauses = "journalctl -u croft-pause -o cat | grep -c ^Started";
@@ -277,6 +279,31 @@ test("a path that several releases write is copied live, until it has a database
   edit({ "releases.papers.image": applicationRecipes.mariadb.image });
   await site.up();
   expect(Number(await site.on("one", pauses))).toBe(pausesBefore + 1);
+});
+
+test("after a failed restore of that path, no run starts either release", async () => {
+  const rm = "/usr/local/bin/rm";
+  await site.on(
+    "one",
+    `cat >${rm} <<'END'; chmod +x ${rm}
+#!/bin/sh
+case $* in */unfinished/*) exit 1 ;; esac
+exec /usr/bin/rm "$@"
+END`,
+  );
+  const restore = ["restore", "--release", "papers", "/srv/papers", "--yes"];
+  expect((await croft(...restore)).said).toContain("scanner may stay stopped");
+  await site.on("one", `/usr/bin/rm ${rm}`);
+  expect((await site.tryUp()).output).toMatch(/of (papers|scanner) may be half written/);
+  expect(await refusal()).toMatch(
+    /\/srv\/papers of scanner may be half written, since `npx croft restore --release papers /,
+  );
+  expect(await site.on("workstation", "kubectl -n scanner get pods -o name")).toBe("");
+
+  expect(await must(...restore)).toContain("scanner was stopped already");
+  await site.up();
+  expect(await inPod("scanner", "cat /out/letter.pdf")).toContain("scan");
+  expect(await site.preview()).toEqual([]);
 });
 
 test("a line of `erase` that names a declared volume is a fault", async () => {
