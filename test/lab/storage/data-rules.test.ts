@@ -295,7 +295,7 @@ END`,
   expect((await croft(...restore)).said).toContain("scanner may stay stopped");
   await site.on("one", `/usr/bin/rm ${rm}`);
   expect((await site.tryUp()).output).toMatch(/of (papers|scanner) may be half written/);
-  expect(await refusal()).toMatch(
+  expect((await site.run("pulumi", ["preview", "--non-interactive"])).stdout).toMatch(
     /\/srv\/papers of scanner may be half written, since `npx croft restore --release papers /,
   );
   expect(await site.on("workstation", "kubectl -n scanner get pods -o name")).toBe("");
