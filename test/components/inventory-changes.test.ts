@@ -23,7 +23,7 @@ async function changeOf(stack: string, change: (document: Document) => void) {
  */
 function loud(changed: Record<string, string[]>): Record<string, string[]> {
   const silent =
-    /^(access|members|peers|nodes|candidates|controlPlanes|fencing|volumeHosts|workers|upgrade)$|^hosts\[\d+\]/;
+    /^(access|members|peers|nodes|candidates|controlPlanes|fencing|volumeHosts|backing|workers|upgrade)$|^hosts\[\d+\]/;
   return Object.fromEntries(
     Object.entries(changed)
       .map(([name, inputs]) => [name, inputs.filter((input) => !silent.test(input))] as const)

@@ -4,6 +4,7 @@ import { accessOf } from "#provider/access";
 import type { ComponentFault } from "../../common/refuse";
 import { sharedFilesOf } from "../shared-files";
 import { canProvision, localPlaceOf } from "./charts";
+import type { Backing } from "./live/folders";
 import { locationOf } from "./live/local-disk";
 import { ownFolder, ownSource } from "./live/own-disk";
 import { localVolumes } from "./local";
@@ -55,6 +56,14 @@ export function volumesDirectory(site: Site): string {
 /** The hosts that have this directory. */
 export function volumeHosts(site: Site): readonly Host[] {
   return sharedFilesOf(site)[0]?.hosts ?? site.hosts.filter(isNode);
+}
+
+/** That of the shared volumes. NFS has none, since its server may be foreign or lack a disk. */
+export function volumesBacking(site: Site): Backing | undefined {
+  if (site.storage !== undefined)
+    return { hosts: withRole(site, "storage").map(accessOf), folder: "/var/lib/ceph" };
+  if (sharedFilesOf(site).length > 0) return undefined;
+  return { hosts: volumeHosts(site).map(accessOf), folder: volumesDirectory(site) };
 }
 
 /**

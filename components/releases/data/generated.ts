@@ -6,11 +6,13 @@ import type { Reader, Session } from "#provider/kind";
 import { shellScripts } from "#provider/shell-file";
 import { rows, wordAndRest } from "#provider/text";
 import { stackFileAdvice } from "../../common/secrets";
+import { type Location, sharedStorage } from "../../data/volumes/live/folders";
+import { localDirectory } from "../../data/volumes/live/local-disk";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { allowAdvice } from "../schema/allowances";
 import { seedSetting } from "../secrets/secrets";
 import { locationOfClaim, storedMounts } from "./mounts";
-import { foldersOf, hasFiles } from "./refusals";
+import { filtered, folderHasFiles, foldersOf, hasFiles } from "./refusals";
 
 const script = shellScripts(__dirname, "generated.sh", { DIGESTS: "/var/lib/croft/generated" });
 
@@ -38,16 +40,32 @@ export async function seedRefusals(
   );
   if (mounts.length === 0) return [];
   const folders = await foldersOf(reader, declared);
-  const withData = mounts.filter(
-    ({ source }) =>
-      "path" in source ||
-      (hasFiles(folders, { ...source, location: locationOfClaim(source) }) ?? true),
-  );
+  const withData = await filtered(mounts, async ({ source }) => {
+    if ("path" in source) return true;
+    const location = locationOfClaim(source);
+    return hasFiles(folders, { ...source, location }) ?? mayHaveVolumes(reader, location, declared);
+  });
   return [...new Set(withData.map(({ release }) => release))].map(
     (release) =>
       `the data of ${release} were made with another ${seedSetting}, and a database keeps its first password. ` +
       `${stackFileAdvice(declared.stack)} ${allowAdvice(release, "secret-changes")}`,
   );
+}
+
+/** @param location one that has no directory to list, as after a `destroy` */
+async function mayHaveVolumes(
+  reader: Reader,
+  location: Location,
+  { backing, workers }: ReleaseDataInputs,
+): Promise<boolean> {
+  // The location of a `disk` matches no worker: it may just not be mounted.
+  const local = { hosts: workers.filter(({ host }) => host === location), folder: localDirectory };
+  const place = location === sharedStorage ? backing : local;
+  if (place === undefined || place.hosts.length === 0) return true;
+  const answers = await Promise.all(
+    place.hosts.map((access) => folderHasFiles(reader, { access, folder: place.folder })),
+  );
+  return answers.some((answer) => answer !== false);
 }
 
 /**

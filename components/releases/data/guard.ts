@@ -8,7 +8,7 @@ import { sharedStorage } from "../../data/volumes/live/folders";
 import { locationOf, parseLocation } from "../../data/volumes/live/local-disk";
 import { localVolumes } from "../../data/volumes/local";
 import { isClaim, siteVolumes } from "../../data/volumes/model";
-import { volumeHosts, volumesDirectory } from "../../data/volumes/plan";
+import { volumeHosts, volumesBacking, volumesDirectory } from "../../data/volumes/plan";
 import { acceptedLosses } from "../../kubernetes/live/pods/unkept";
 import { planImpliedNamespaces } from "../../migrations/default-namespace";
 import { ChartVolumes } from "../kinds/chart-volumes/resource";
@@ -51,6 +51,7 @@ export function planDataPlaces(site: Site, stack: string): DataPlaces {
     .filter(isClaim)
     .flatMap(({ release, claim, size }) => (release.chart ? [] : [[claim, size] as const]));
   const workers = withRole(site, "worker");
+  const backing = volumesBacking(site);
   return {
     volumes: Object.fromEntries(planDataUsers(site).map(({ key, volumes }) => [key, volumes])),
     mounts: planMounts(site),
@@ -61,6 +62,7 @@ export function planDataPlaces(site: Site, stack: string): DataPlaces {
     abandoned: [...(site.volumes?.abandon ?? []), ...(site.volumes?.erase ?? [])],
     directory: volumesDirectory(site),
     volumeHosts: volumeHosts(site).map(accessOf),
+    ...(backing && { backing }),
     awaited: planAwaitedFolders(site),
     workers: workers.map(accessOf),
     localHosts: workers.map((worker) => worker.name),

@@ -3,7 +3,7 @@ import { shellScripts } from "#provider/shell-file";
 import { findFolders, type Folders } from "../../data/volumes/live/folders";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { formerMounts } from "../../migrations/release-data";
-import { type DataHosts, folderOf } from "./copy-advice";
+import { type DataHosts, folderOf, type HostFolder } from "./copy-advice";
 import { addedMounts, hiddenFilesFault } from "./hidden-files";
 import { describeLeft, leftVolumes } from "./left-volumes";
 import {
@@ -76,7 +76,7 @@ export async function dataRefusals(
   ];
 }
 
-async function filtered<T>(items: readonly T[], passes: (item: T) => Promise<boolean>) {
+export async function filtered<T>(items: readonly T[], passes: (item: T) => Promise<boolean>) {
   const verdicts = await Promise.all(items.map(passes));
   return items.filter((_, index) => verdicts[index]);
 }
@@ -107,9 +107,16 @@ async function mountHasFiles(
   if ("claim" in source && source.subPath === undefined)
     return hasFiles(folders, { claim: source.claim, location: locationOfClaim(source) });
   const place = folderOf(mount, hosts);
-  if (place === undefined) return undefined;
-  const script = { text: FIND_FILES, vars: { folder: place.folder } };
-  const { code, stdout } = await reader.probe(place.access, script);
+  return place && folderHasFiles(reader, place);
+}
+
+/** Undefined if the host cannot check. */
+export async function folderHasFiles(
+  reader: Reader,
+  { access, folder }: HostFolder,
+): Promise<boolean | undefined> {
+  if (access.offline === true) return undefined;
+  const { code, stdout } = await reader.probe(access, { text: FIND_FILES, vars: { folder } });
   return code === 0 ? stdout !== "" : undefined;
 }
 

@@ -3,7 +3,8 @@
  * real database.
  */
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
+import type { Reader } from "#provider/kind";
 import { kind } from "#components/releases/kinds/release-data/kind";
 import type { ReleaseDataInputs } from "#components/releases/kinds/release-data/resource";
 import { recordingOf, stackDocument } from "../../support/stacks";
@@ -47,4 +48,56 @@ test.each([
   expect(await kind.refuse!(host, reseeded, first)).toEqual([]);
   await kind.update(host, first, reseeded, ["generated"]);
   expect(host.text("generated/wiki.password")).toBe("another\n");
+});
+
+describe("after a destroy, without a directory of volumes", () => {
+  const local = { host: "node1", volumes: { "/data": { size: "2Gi", local: true } } };
+  const onDisk = {
+    host: "node1",
+    volumes: { "/data": { size: "2Gi", local: true, disk: "/mnt/big" } },
+  };
+  const halfDestroyed = { "ceph/cluster/mon.node1/keyring": "" };
+
+  /** The refusals of another seed. */
+  async function refusalsWith(
+    files: Record<string, string>,
+    more = {},
+    { isMounted = false, ...edit }: { isMounted?: boolean; backing?: unknown } = {},
+  ) {
+    const { host, reseeded } = await siteWith(files, more);
+    host.write(
+      "bin/mountpoint",
+      `#!/bin/sh\n${isMounted} && [ "$2" = "${host.folder}/home" ]`,
+      0o755,
+    );
+    const reader: Reader = {
+      probe: (access, { text, vars }) =>
+        host.probe(access, { text, vars: JSON.parse(host.moved(JSON.stringify(vars ?? {}))) }),
+    };
+    const directory = join(host.folder, "home/volumes");
+    return kind.refuse!(reader, { ...reseeded, directory, ...edit } as ReleaseDataInputs);
+  }
+
+  test("another seed is taken once Ceph is erased, and refused before", async () => {
+    expect(await refusalsWith({})).toEqual([]);
+    expect(await refusalsWith(halfDestroyed)).toEqual([refusal]);
+  });
+
+  test("it is taken once the local volumes are deleted, unless their disk may be missing", async () => {
+    expect(await refusalsWith({}, local)).toEqual([]);
+    expect(await refusalsWith({}, onDisk)).toEqual([refusal]);
+  });
+
+  test("it is refused while a storage host is offline", async () => {
+    const { backing } = (await siteWith({})).first;
+    const hosts = backing!.hosts.map((access, index) => ({ ...access, offline: index === 2 }));
+    expect(await refusalsWith({}, {}, { backing: { ...backing, hosts } })).toEqual([refusal]);
+  });
+
+  test("on NFS, it is refused until the share is mounted", async () => {
+    const nfs = { backing: undefined };
+    const share = { "home/photo": "" };
+    expect(await refusalsWith(share, {}, nfs)).toEqual([refusal]);
+    expect(await refusalsWith(share, {}, { ...nfs, isMounted: true })).toEqual([]);
+  });
 });

@@ -19,7 +19,7 @@ beforeAll(async () => {
   site = await LabSite.open();
   const document = parseDocument(original);
   document.setIn(["releases", "diary"], {
-    ...shellRelease(":"),
+    ...shellRelease("touch /data/entry"),
     secrets: { key: "generated" },
     environment: { KEY: "$(secret:key)" },
   });
@@ -42,6 +42,24 @@ findmnt -rno TARGET | grep -E '^/srv/home|/var/lib/kubelet'
 true
 `;
 
+/** What a plain preview says with a `secretSeed` that the site never had. */
+async function previewWithAnotherSeed() {
+  const setSeed = async (seed: string) => {
+    const set = await site.run("pulumi", ["config", "set", "--secret", "croft:secretSeed", seed]);
+    expect(set.code, set.stderr).toBe(0);
+  };
+  const seed = await site.run("pulumi", ["config", "get", "croft:secretSeed"]);
+  await setSeed("another-secretSeed");
+  const { code, stdout, stderr } = await site.run("pulumi", ["preview", "--non-interactive"]);
+  await setSeed(seed.stdout.trim());
+  return { code, shown: stdout + stderr };
+}
+
+test("another seed is refused while the CephFS has the data", async () => {
+  const { shown } = await previewWithAnotherSeed();
+  expect(shown).toContain("the data of diary were made with another secretSeed");
+});
+
 test("destroy leaves clean hosts", async () => {
   const done = await site.run("pulumi", ["destroy", "--yes", "--non-interactive"], 900);
   expect(`${done.stdout}${done.stderr}`).toContain("deleted");
@@ -54,6 +72,11 @@ test("destroy leaves clean hosts", async () => {
 test("the workers keep the digest of a generated secret, for the volumes that outlive a site", async () => {
   for (const host of nodes)
     expect(await site.on(host, `cat ${digests}/diary.key`)).toMatch(/^[0-9a-f]{64}\n$/);
+});
+
+test("a new site takes another seed, since the data are gone with Ceph", async () => {
+  const { code, shown } = await previewWithAnotherSeed();
+  expect(code, shown).toBe(0);
 });
 
 test("the disks are empty again, so the next site can use them", async () => {

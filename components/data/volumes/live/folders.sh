@@ -7,8 +7,13 @@ linked_disk() { [ ! -L "$1" ] || readlink "$1" | sed -n "s,/$DISK_DIRECTORY/[^/]
 
 remove_disk_link() { [ -z "$(linked_disk "$1")" ] || rm "$1"; }
 
+# Whether $directory belongs at the top of a filesystem that is mounted, answers, and does not have it.
+lacks_directory() {
+  mountpoint -q "${directory%/*}" && entries=$(ls "${directory%/*}") && ! echo "$entries" | grep -qxF "${directory##*/}"
+}
+
 list_folders() {
-  cd "$directory" || return
+  cd "$directory" || { lacks_directory; return; }
   # They may be patterns.
   for claim in $claims; do
     [ -d "$claim" ] || continue
@@ -23,8 +28,8 @@ list_folders() {
   done
 }
 
-# Fact `folders`: "NAMESPACE/NAME CONTENT [MARK...] [LINKED_DISK]" for those of $claims that $directory has. No fact if there is no such
-# directory, and fact `hanging` instead if it does not answer.
+# Fact `folders`: "NAMESPACE/NAME CONTENT [MARK...] [LINKED_DISK]" for those of $claims that $directory has. No fact if the directory
+# is missing and may yet be mounted, and fact `hanging` instead if it does not answer.
 read_folders() {
   listed=$(within "$LIST_SECONDS" list_folders)
   case $? in

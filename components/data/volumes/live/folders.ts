@@ -43,8 +43,8 @@ export interface Folder {
 }
 
 /**
- * By location and "NAMESPACE/NAME". A location is absent if it has no directory, if its host is
- * offline, or if it is shared storage that hangs.
+ * By location and "NAMESPACE/NAME". A location is absent if it has neither its directory nor a
+ * mount there, if its host is offline, or if it is shared storage that hangs.
  */
 export type Folders = ReadonlyMap<Location, ReadonlyMap<string, Folder>>;
 
@@ -55,6 +55,12 @@ export interface Locations {
   readonly volumeHosts: readonly HostAccess[];
   /** Hosts that may have local volumes. */
   readonly workers: readonly HostAccess[];
+}
+
+/** A location has no volumes if none of these hosts has a file in this folder. */
+export interface Backing {
+  readonly hosts: readonly HostAccess[];
+  readonly folder: string;
 }
 
 /** @param claims as "NAMESPACE/NAME", or patterns */

@@ -48,6 +48,7 @@ export const kind: Kind<ReleaseDataInputs> = {
     abandoned: "silent",
     directory: "silent",
     volumeHosts: "silent",
+    backing: "silent",
     workers: "silent",
   },
   onlyChecks: true,

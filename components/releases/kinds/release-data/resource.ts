@@ -1,5 +1,6 @@
 import type { HostAccess } from "#provider/access";
 import { kindResource } from "#provider/resource";
+import type { Backing } from "#components/data/volumes/live/folders";
 import type { AcceptedLoss } from "#components/kubernetes/live/pods/unkept";
 import type { ImpliedNamespaces } from "#components/migrations/default-namespace";
 import type { AwaitedFolder } from "../../data/host-folders";
@@ -28,6 +29,8 @@ export interface ReleaseDataInputs {
   /** The directory of all claims but the local ones, and the hosts that have it. */
   readonly directory: string;
   readonly volumeHosts: readonly HostAccess[];
+  /** What tells of these claims while the directory is missing. @default absent: nothing does */
+  readonly backing?: Backing;
   /** Folders that pods wait for, and the workers to check them on. */
   readonly awaited: readonly AwaitedFolder[];
   readonly workers: readonly HostAccess[];
