@@ -51,6 +51,7 @@ export const kind: Kind<ReleaseDataInputs> = {
     backing: "silent",
     workers: "silent",
   },
+  optional: ["backing"],
   onlyChecks: true,
   id: () => "releases",
   internal: [
