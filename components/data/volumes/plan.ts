@@ -58,7 +58,10 @@ export function volumeHosts(site: Site): readonly Host[] {
   return sharedFilesOf(site)[0]?.hosts ?? site.hosts.filter(isNode);
 }
 
-/** That of the shared volumes. NFS has none, since its server may be foreign or lack a disk. */
+/**
+ * Where shared volumes leave files even while they are not mounted.
+ * @returns undefined for NFS, whose server may be foreign or lack a disk
+ */
 export function volumesBacking(site: Site): Backing | undefined {
   if (site.storage !== undefined)
     return { hosts: withRole(site, "storage").map(accessOf), folder: "/var/lib/ceph" };

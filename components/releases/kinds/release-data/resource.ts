@@ -29,7 +29,7 @@ export interface ReleaseDataInputs {
   /** The directory of all claims but the local ones, and the hosts that have it. */
   readonly directory: string;
   readonly volumeHosts: readonly HostAccess[];
-  /** What tells of these claims while the directory is missing. @default absent: nothing does */
+  /** Where to look for signs of data if that directory is missing. @default absent: nowhere */
   readonly backing?: Backing;
   /** Folders that pods wait for, and the workers to check them on. */
   readonly awaited: readonly AwaitedFolder[];
