@@ -8,6 +8,7 @@ import { rows, wordAndRest } from "#provider/text";
 import { stackFileAdvice } from "../../common/secrets";
 import { type Location, sharedStorage } from "../../data/volumes/live/folders";
 import { localDirectory } from "../../data/volumes/live/local-disk";
+import { unmountedFaults } from "../../data/volumes/live/mount-check";
 import type { ReleaseDataInputs } from "../kinds/release-data/resource";
 import { allowAdvice } from "../schema/allowances";
 import { seedSetting } from "../secrets/secrets";
@@ -62,10 +63,12 @@ async function mayHaveVolumes(
   const local = { hosts: workers.filter(({ host }) => host === location), folder: localDirectory };
   const place = location === sharedStorage ? backing : local;
   if (place === undefined || place.hosts.length === 0) return true;
-  const answers = await Promise.all(
-    place.hosts.map((access) => folderHasFiles(reader, { access, folder: place.folder })),
-  );
-  return answers.some((answer) => answer !== false);
+  const { hosts, folder } = place;
+  const holders = await filtered(hosts, async (access) => {
+    if ((await folderHasFiles(reader, { access, folder })) ?? true) return true;
+    return (await unmountedFaults(reader, access, [folder])).length > 0;
+  });
+  return holders.length > 0;
 }
 
 /**

@@ -58,11 +58,19 @@ describe("after a destroy, without a directory of volumes", () => {
   };
   const halfDestroyed = { "ceph/cluster/mon.node1/keyring": "" };
 
+  interface Circumstances {
+    /** Whether the shared filesystem is. */
+    readonly isMounted?: boolean;
+    /** Whether the local volumes belong on a disk of /etc/fstab that is not mounted. */
+    readonly lacksDisk?: boolean;
+    readonly backing?: unknown;
+  }
+
   /** The refusals of another seed. */
   async function refusalsWith(
     files: Record<string, string>,
     more = {},
-    { isMounted = false, ...edit }: { isMounted?: boolean; backing?: unknown } = {},
+    { isMounted = false, lacksDisk = false, ...edit }: Circumstances = {},
   ) {
     const { host, reseeded } = await siteWith(files, more);
     host.write(
@@ -70,6 +78,8 @@ describe("after a destroy, without a directory of volumes", () => {
       `#!/bin/sh\n${isMounted} && [ "$2" = "${host.folder}/home" ]`,
       0o755,
     );
+    const fstab = `case $* in *--fstab*) echo ${lacksDisk ? host.folder : "/"} ;; *) exit 1 ;; esac`;
+    host.write("bin/findmnt", `#!/bin/sh\n${fstab}`, 0o755);
     const reader: Reader = {
       probe: (access, { text, vars }) =>
         host.probe(access, { text, vars: JSON.parse(host.moved(JSON.stringify(vars ?? {}))) }),
@@ -85,6 +95,7 @@ describe("after a destroy, without a directory of volumes", () => {
 
   test("it is taken once the local volumes are deleted, unless their disk may be missing", async () => {
     expect(await refusalsWith({}, local)).toEqual([]);
+    expect(await refusalsWith({}, local, { lacksDisk: true })).toEqual([refusal]);
     expect(await refusalsWith({}, onDisk)).toEqual([refusal]);
   });
 
